@@ -105,6 +105,8 @@ function fixOf({ breach: { property, says }, events, fired }: Failed<LockRun>): 
       ? "A node outlives a lost connection. After an error, find your node again or retry its deletion, or else close the session. Check the lock again after each reconnect."
       : "Compete again after each error, reconnect and new session. Set a watch in the request that checks the node."
   }
+  if (events.node.some(({ deletedBy }) => deletedBy))
+    return "Never delete a lock node after your session has ended, because the path may belong to your successor. Sequential nodes avoid this."
   if (says.endsWith(unexplained))
     return "After each watch event or error, list and sort the nodes again, and lead only if the first is yours. Release it only when the work is done."
   if (fired.some(({ kind }) => kind === "silence"))

@@ -15,8 +15,8 @@ export interface LockData extends LifeData {
     path?: string | undefined
     error?: string | undefined
   }
-  /** An ephemeral node appears or disappears. */
-  node: { instance: string; session?: string; path: string; isOwned: boolean }
+  /** An ephemeral node appears or disappears. `deletedBy` is an instance other than its owner. */
+  node: { instance: string; session?: string; path: string; isOwned: boolean; deletedBy?: string | undefined }
   /** `timeout` is the negotiated one, in seconds. */
   session: { instance: string; timeout: number }
   /** A session has expired, or was closed. */

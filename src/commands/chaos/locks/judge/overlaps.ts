@@ -44,11 +44,11 @@ export function overlapsIn(work: readonly Work[], limits: Limits): readonly Over
 export const isReal = ({ count, from, to }: Omit<Overlap, "terms">): boolean =>
   count >= countMin && to - from >= secondsMin
 
-/** Whether any term is long enough for a real overlap. */
-export const showsOverlaps = (work: readonly Work[]): boolean =>
-  [...groupedBy(work, ({ term }) => term).values()].some(([, ...later]) =>
-    isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }),
-  )
+/** The number of reports in terms that are long enough to show a real overlap. */
+export const checkableIn = (work: readonly Work[]): number =>
+  [...groupedBy(work, ({ term }) => term).values()]
+    .filter(([, ...later]) => isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }))
+    .flat().length
 
 /** Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. */
 export function mayBeUnaware(term: Term, at: number, events: LockEvents, { overlap }: Limits): boolean {

@@ -11,6 +11,8 @@ export interface Term {
   readonly session?: string | undefined
   /** When the instance first lost a node in this term. Nodes of its former sessions do not count. */
   releasedAt?: number
+  /** Another instance that has deleted that node. */
+  deletedBy?: string | undefined
 }
 
 export type Work = LockEvent<"report"> & { readonly term: Term }
@@ -33,7 +35,8 @@ export function workIn(events: LockEvents): readonly Work[] {
       const term = cached(terms, instance, (): Term => ({ instance }))
       if (!("isOwned" in event)) return { ...event, term }
       if (event.isOwned) terms.set(instance, { instance, session: event.session })
-      else if (event.session === term.session) term.releasedAt ??= at
+      else if (event.session === term.session && !isReleased(term, at))
+        [term.releasedAt, term.deletedBy] = [at, event.deletedBy]
       return []
     })
 }

@@ -46,6 +46,17 @@ test.each<[string, string, Line[][], number?]>([
   ],
   ["a brief overlap of live sessions", "one-leader", [queue, fault(2), leads("A", 1, 4), leads("B", 3.1, 9)]],
   ["a release before the work is done", "one-leader", [queue, releases("A", 3), leads("A", 1, 4), leads("B", 3.1, 9)]],
+  [
+    "a former holder that deletes its successor's node",
+    "one-leader",
+    [
+      deposed,
+      [[3, "node", { instance: "B", session: "1", path: "/B", isOwned: false, deletedBy: "A" }]],
+      claims("A", 3),
+      leads("A", 3, 4),
+      leads("B", 2.1, 4.1),
+    ],
+  ],
   ["no successor yet", "passed", [deposed, leads("A", 1, 2)], 31],
   ["no successor", "leads-again", [deposed, leads("A", 1, 2)], 33],
   ["a queue that blocks later", "leads-again", [queue, fault(2), leads("A", 1, 5)], 36],
@@ -90,3 +101,8 @@ test.each<[string, Line[][]]>([
 ])("an application that cannot be tested is told: %s", (says, parts) =>
   expect(obstacleIn(lockEvents(...parts))).toContain(says),
 )
+
+test("turns that are too short to overlap do not count as checks", () => {
+  const checksOf = (lines: Line[]) => lockVerdictOf(lockEvents(lines), limits, 5).checks["one-leader"]
+  expect([turns(0), leads("A", 1, 1.4), leads("A", 1, 1.6)].map(checksOf)).toEqual([0, 0, 4])
+})

@@ -2,7 +2,7 @@ import { listed } from "../../../../support/text.ts"
 import type { Outcome } from "../../core/outcome.ts"
 import type { LockProperty } from "../types.ts"
 import type { Limits, LockEvents } from "./events.ts"
-import { isReal, lullOf, mayBeUnaware, type Overlap, overlapsIn } from "./overlaps.ts"
+import { checkableIn, isReal, lullOf, mayBeUnaware, type Overlap, overlapsIn } from "./overlaps.ts"
 import { isReleased, longest, workIn } from "./terms.ts"
 import { checkTokens } from "./tokens.ts"
 
@@ -25,6 +25,15 @@ export const secondsText = (seconds: number): string => `${Number(seconds.toFixe
 function ofOverlap({ terms, from, to }: Overlap, events: LockEvents, limits: Limits): Finding | undefined {
   const names = terms.map(({ instance }) => instance).sort()
   const says = `${listed(names)} both lead for ${secondsText(to - from)}`
+  const robbed = terms.find((term) => term.deletedBy && isReleased(term, from))
+  if (robbed)
+    return {
+      breach: {
+        property: "one-leader",
+        says: `${says}, after ${robbed.deletedBy} has deleted the node of ${robbed.instance}`,
+        mustRepeat: true,
+      },
+    }
   if (terms.some((term) => mayBeUnaware(term, from, events, limits)))
     return to - from > limits.overlap
       ? { breach: { property: "one-leader", says: `${says}, and neither has stepped down`, mustRepeat: false } }
@@ -84,7 +93,7 @@ export function lockVerdictOf(events: LockEvents, limits: Limits, now: number): 
   return {
     ...findings.find(Boolean),
     checks: {
-      "one-leader": work.length - new Set(work.map(({ term }) => term)).size,
+      "one-leader": checkableIn(work),
       "leads-again": events.calm.filter(({ number }) => events.fault.some((one) => one.number < number)).length,
       "tokens-increase": tokens,
     },

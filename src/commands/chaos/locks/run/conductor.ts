@@ -26,8 +26,8 @@ export class Conductor {
   readonly #haveLed = new Set<string>()
   /** The requests that have matched the trigger of the next fault. */
   #matches = 0
-  /** Whether the next report triggers a fault. */
-  #isArmed = false
+  /** Since when a report may trigger the next fault. */
+  #armedAt = Number.POSITIVE_INFINITY
   #isOpen = false
   #isOver = false
 
@@ -73,7 +73,7 @@ export class Conductor {
       await this.#sessions.untilRestored()
       if (!hasFired()) await this.#observe(hasFired)
       if (next === undefined) return
-      this.#isArmed = !next.at && !hasFired()
+      if (!next.at && !hasFired()) this.#armedAt = journal.now
       const seconds = next.at && limits().session + 2 * limits().turn
       if (!(await until(this.#stage, hasFired, seconds))) this.#skip("its request did not come")
     }
@@ -106,9 +106,12 @@ export class Conductor {
     if (this.#isOver) return
     // An expiry that has caused this report must come before it.
     this.#sessions.read()
-    this.#stage.journal.add("report", report)
+    const { journal, setup } = this.#stage
+    journal.add("report", report)
+    // A fault at the end of a turn would find no work left, so it waits for a new turn.
+    const patience = this.#haveLed.has(report.instance) ? (setup.limits?.turn ?? 0) : 0
     this.#haveLed.add(report.instance)
-    if (this.#isArmed) this.#inject(this.#contenders.named(report.instance))
+    if (journal.now >= this.#armedAt + patience) this.#inject(this.#contenders.named(report.instance))
   }
 
   #see(request: ZooKeeperRequest, moment: Moment): void {
@@ -148,7 +151,7 @@ export class Conductor {
       return
     }
     this.#advance()
-    const trigger = request ? `${request.listener} sends ${`${request.api} ${request.path ?? ""}`.trim()}: ` : ""
+    const trigger = request ? `as ${request.listener} sends ${`${request.api} ${request.path ?? ""}`.trim()}, ` : ""
     const of = journal.add("fault", { fault, says: trigger + effect.says, lanes: effect.lanes })
     new Promise((resolve) => resolve(effect.act())).then(() => journal.add("recovery", { of }), fail)
   }
@@ -160,7 +163,7 @@ export class Conductor {
 
   #advance(): LockFault | undefined {
     this.#matches = 0
-    this.#isArmed = false
+    this.#armedAt = Number.POSITIVE_INFINITY
     return this.#plan.shift()
   }
 }

@@ -60,7 +60,7 @@ export class Contenders extends Supervisor<Supervised> {
   }
 
   protected async launch(instance: Supervised): Promise<Running> {
-    const { setup, ensemble, log, defer } = this.#stage
+    const { setup, ensemble, journal, log, defer } = this.#stage
     const [{ name, slot }, { application }] = [instance, setup]
     const { connectString } = await unusedListener(
       () => ensemble.listen(name),
@@ -95,7 +95,8 @@ export class Contenders extends Supervisor<Supervised> {
       application.map((part) => filled(part, places)),
       host,
       ({ quorate, token }, line) => {
-        log.write(name, line)
+        // Further reports would crowd all other lines out of an excerpt.
+        log[journal.events.report.length === 0 ? "print" : "write"](name, line)
         if (quorate === "leading") this.#report(name, token)
         else this.#refuse(`expected a report such as {"quorate":"leading","token":7}, found ${line}`)
       },

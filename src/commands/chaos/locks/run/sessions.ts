@@ -68,7 +68,16 @@ export class Sessions {
     isOwned: boolean,
   ): void {
     const same = new Set(except?.ephemerals)
-    for (const path of ephemerals)
-      if (!same.has(path)) this.#stage.journal.add("node", { instance, session, path, isOwned })
+    const { journal } = this.#stage
+    const last = journal.events.request.at(-1)
+    const foreign = last?.api === "delete" && !last.error && last.instance !== instance ? last : undefined
+    for (const path of ephemerals.filter((one) => !same.has(one)))
+      journal.add("node", {
+        instance,
+        session,
+        path,
+        isOwned,
+        deletedBy: foreign?.path === path ? foreign.instance : undefined,
+      })
   }
 }

@@ -4,8 +4,6 @@ import { type Failed, hasPassed } from "../../core/outcome.ts"
 import { Search } from "../../core/search.ts"
 import { lockEvidenceOf, lockFailureOf } from "../evidence.ts"
 import type { Limits } from "../judge/events.ts"
-import { showsOverlaps } from "../judge/overlaps.ts"
-import { workIn } from "../judge/terms.ts"
 import { secondsText } from "../judge/verdict.ts"
 import { hasty, type LockRun } from "../run/play.ts"
 import { type LockSetup, obstacleTo } from "../setup.ts"
@@ -56,7 +54,7 @@ export class LockSearch extends Search<LockSetup, LockRun> {
   #coverage({ overlap, gap, session }: Limits): readonly string[] {
     const [{ events }] = this.calibration.runs
     return [
-      !showsOverlaps(workIn(events))
+      this.tally.checks.get("one-leader") === 0
         ? "The turns had too few reports to show whether they overlap. Report at least four times, over half a second, while the lock is held"
         : `A former leader was allowed to overlap with its successor for ${secondsText(overlap)} (--overlap). The longest overlap was ${secondsText(this.#overlap)}`,
       events.report.every(({ token }) => token === undefined) &&

@@ -59,13 +59,12 @@ export function chaosWords(report: ReportOf): ChaosWords {
     const words = failureWords(failure, ` ${effort}.`)
     return { ...words, remarks: [...words.remarks, ...asides] }
   }
-  const blindSpot = checks["one-leader"] === 0 ? ", but one-leader could not be checked" : ""
   const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
     count > 0 ? `${faultLabel(kind)} ${count}` : [],
   )
   return {
     verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
-    says: doubts[0] ?? `no run violated a property${blindSpot}. Random testing is not a proof`,
+    says: doubts[0] ?? "no run violated a property. Random testing is not a proof",
     story: [],
     remarks: [
       effort,

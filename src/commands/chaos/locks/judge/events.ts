@@ -27,6 +27,8 @@ export interface LockData extends LifeData {
   skip: { fault: LockFault; cause: string }
   /** No fault is under way, and the instances have had time to connect. */
   calm: object
+  /** The servers got no processor time for so long. */
+  lag: { seconds: number }
 }
 
 export type LockEvents = EventsOf<LockData>
@@ -34,7 +36,7 @@ export type LockEvent<Kind extends keyof LockData> = Stamped<LockData[Kind]>
 
 export const noLockEvents = (): { [Kind in keyof LockData]: LockEvent<Kind>[] } => ({
   ...{ start: [], up: [], exit: [], note: [], mishap: [], report: [], request: [], node: [] },
-  ...{ session: [], sessionEnd: [], fault: [], recovery: [], skip: [], calm: [] },
+  ...{ session: [], sessionEnd: [], fault: [], recovery: [], skip: [], calm: [], lag: [] },
 })
 
 /** The times by which a run is judged, in seconds. */

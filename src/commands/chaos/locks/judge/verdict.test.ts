@@ -59,6 +59,7 @@ test.each<[string, string, Line[][], number?]>([
   ],
   ["no successor yet", "passed", [deposed, leads("A", 1, 2)], 31],
   ["no successor", "leads-again", [deposed, leads("A", 1, 2)], 33],
+  ["no successor on starved servers", "slow", [deposed, leads("A", 1, 2), [[30, "lag", { seconds: 15 }]]], 33],
   ["a queue that blocks later", "leads-again", [queue, fault(2), leads("A", 1, 5)], 36],
   ["no leader during a fault", "passed", [queue, leads("A", 1, 2), fault(2).slice(0, 1)], 99],
   ["no leader without a fault", "slow", [queue, leads("A", 1, 2)], 33],

@@ -54,7 +54,7 @@ function ofOverlap({ terms, from, to }: Overlap, events: LockEvents, limits: Lim
 }
 
 function ofSilence(
-  { calm, fault, report, start, exit }: LockEvents,
+  { calm, fault, report, start, exit, lag }: LockEvents,
   { timeout }: Limits,
   now: number,
 ): Finding | undefined {
@@ -69,6 +69,14 @@ function ofSilence(
     }
   if (now - Math.max(since.at, report.at(-1)?.at ?? 0) <= timeout) return undefined
   const says = `no instance leads for ${secondsText(timeout)}`
+  const lagged = lag.filter(({ at }) => at > now - timeout).reduce((sum, { seconds }) => sum + seconds, 0)
+  if (lagged > timeout / 3)
+    return {
+      doubt: {
+        cause: "slow",
+        says: `${says}, but the machine was too busy for the servers to respond. Lower --parallel`,
+      },
+    }
   return fault.length > 0
     ? { breach: { property: "leads-again", says: `${says}, although ZooKeeper is healthy`, mustRepeat: true } }
     : { doubt: { cause: "slow", says: `without any fault, ${says}. Report each piece of work, or raise --timeout` } }

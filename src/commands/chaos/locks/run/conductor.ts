@@ -12,6 +12,8 @@ import type { LockStage } from "./stage.ts"
 
 /** A run without faults waits for so many reports, which show the application's pace. */
 const reportsMin = 5
+/** If timers are later than this, so are responses, and clients begin to time out. */
+const lagSeconds = 0.5
 
 /** Runs the application under a plan, and records what happens in the journal. */
 export class Conductor {
@@ -52,7 +54,9 @@ export class Conductor {
     this.#followPlan().then(end, fail)
     while (!setup.shouldStop?.()) {
       // Judging takes time in proportion to the events, and the servers share this thread.
-      await clock.sleep(2000 * tickSeconds + (journal.events.report.length + journal.events.node.length) / 10)
+      const due = journal.now + 2 * tickSeconds + (journal.events.report.length + journal.events.node.length) / 10_000
+      await clock.sleep(1000 * (due - journal.now))
+      if (journal.now - due > lagSeconds) journal.add("lag", { seconds: journal.now - due })
       this.#sessions.read()
       const verdict = this.#judge()
       this.#isOpen = verdict.isOpen

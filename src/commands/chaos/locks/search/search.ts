@@ -7,7 +7,7 @@ import type { Limits } from "../judge/events.ts"
 import { secondsText } from "../judge/verdict.ts"
 import { hasty, type LockRun } from "../run/play.ts"
 import { type LockSetup, obstacleTo } from "../setup.ts"
-import type { LockFaultKind } from "../types.ts"
+import type { LockFaultKind, LockProperty } from "../types.ts"
 import { LockSchedule } from "./schedule.ts"
 
 /** The search for two leaders, or none. */
@@ -42,8 +42,8 @@ export class LockSearch extends Search<LockSetup, LockRun> {
     return obstacleTo(kind, this.calibration.setup)
   }
 
-  protected isRequired(): boolean {
-    return false
+  protected isRequired(property: LockProperty): boolean {
+    return property === "one-leader"
   }
 
   protected notes(isComplete: boolean): readonly string[] {

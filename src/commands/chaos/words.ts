@@ -62,9 +62,10 @@ export function chaosWords(report: ReportOf): ChaosWords {
   const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
     count > 0 ? `${faultLabel(kind)} ${count}` : [],
   )
+  const held = checks["one-leader"] === 0 ? "leads-again, but one-leader was not checked" : "a property"
   return {
     verdict: `${verdict === "passed" ? "✓" : "?"} ${verdict}`,
-    says: doubts[0] ?? "no run violated a property. Random testing is not a proof",
+    says: doubts[0] ?? `no run violated ${held}. Random testing is not a proof`,
     story: [],
     remarks: [
       effort,

@@ -1,4 +1,4 @@
-import { original } from "../../engine/index.ts"
+import { original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
 import { type Channels, type LinkName, type Links, linkName, type ProcessName } from "./state.ts"
 

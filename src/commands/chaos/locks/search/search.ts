@@ -43,7 +43,7 @@ export class LockSearch extends Search<LockSetup, LockRun> {
   }
 
   protected isRequired(property: LockProperty): boolean {
-    return property === "one-leader"
+    return property === "one-leader" && this.calibration.setup.overlap !== undefined
   }
 
   protected notes(isComplete: boolean): readonly string[] {

@@ -14,7 +14,7 @@ export function headlineFigures(): string {
     "| Measure | Result | Caveat |",
     "|---|---|---|",
     `| Kafka and ZooKeeper bugs that the model reproduces | ${readBugs(join(packageRoot, "spec/bugs")).length} | Each in a scenario written for it. Some were never confirmed on real servers |`,
-    `| Bugs that \`check\` finds without that scenario or its trace | ${blind.in30} in 30 s of CPU time | A sample of ${blind.bugs}, without transactions and consumer groups |`,
+    `| Bugs that \`check\` finds without that scenario or its trace | ${blind.in30} in 30 s of CPU time | A sample of ${blind.bugs}, without transactions, groups and compaction |`,
     `| Mutation score: bugs planted in the model that a default \`check\` finds | ${mutants.found} of the ${mutants.harmful} known to violate a property | An upper bound, because more of the ${mutants.sample} planted bugs may violate one |`,
     `| Exhaustive search of the KIP-320 specification, ${ours(small).states} states | Quorate ${ours(small).seconds} s, Spin ${measured(small, spin).seconds} s, TLC ${measured(small, "TLC, 1 worker").seconds} s | All include start-up. Spin searches depth first, and its compilation is excluded |`,
     `| The same with ${ours(large).states} states | Quorate ${ours(large).seconds} s, Spin ${measured(large, spin).seconds} s | The full cluster model is much slower per state |`,

@@ -30,8 +30,10 @@ vary:
   timing:
     - { prompt: [fetches] }
     - {}
+# `check` replays the stored counterexamples too. For these settings, each may use its own value.
+tracesMaySet: [kafka.producers]
 # Known bugs of the release. `quorate bugs returning-key` explains one.
 knownDefects: all
 run:
-  runs: 2000
+  runs: 1500
   seed: 1

@@ -21,11 +21,13 @@ const { values, positionals: named } = parseArgs({
     tuning: { type: "boolean" },
     transactions: { type: "boolean", default: false },
     groups: { type: "boolean", default: false },
+    compaction: { type: "boolean", default: false },
     parts: { type: "boolean" },
     write: { type: "boolean" },
   },
 })
-const { seed, count, seconds, transactions, groups } = values
+const { seed, count, seconds, transactions, groups, compaction } = values
+const isGeneral = !transactions && !groups && !compaction
 const scenarios = { ...generalScenarios, ...transactionScenarios }
 
 /** The search was also tuned on the missed epoch. */
@@ -37,7 +39,8 @@ const sample =
     ? bugs.filter(({ id }) => named.includes(id))
     : shuffled(bugs, seed)
         .filter((bug) => hasTransactions(bug) === transactions && (bug.model === "consumer-groups") === groups)
-        .filter((bug) => transactions || groups || isTuned(bug) === (values.tuning === true))
+        .filter((bug) => (bug.model === "compaction") === compaction)
+        .filter((bug) => !isGeneral || isTuned(bug) === (values.tuning === true))
         .slice(0, Number(count))
 
 const lines = values.parts
@@ -48,7 +51,7 @@ const lines = values.parts
 report(
   values.parts ? "parts" : "blind",
   [...lines, "", `Seed ${seed}. ${machine}`].join("\n"),
-  values.write === true && !transactions && !groups,
+  values.write === true && isGeneral,
 )
 
 function table(results: ReadonlyMap<Bug, Examined>): readonly string[] {

@@ -28,6 +28,7 @@ export const generalScenarios: Readonly<Record<string, string>> = {
   kraft: "kraft",
   zookeeper: "ensemble",
   "consumer-groups": "consumer-groups",
+  compaction: "compaction",
 }
 
 /** The same for bugs of transactions. */

@@ -5,7 +5,11 @@
  */
 export const layers: readonly (readonly [part: string, mayImport: string, holds: string])[] = [
   ["support", "node yaml zod", "Errors, text, encodings, and YAML with positions"],
-  ["engine", "support/errors support/similar-names fast-check pure-rand immer", "Runs and searches any model"],
+  [
+    "engine",
+    "support/collections support/errors support/similar-names fast-check pure-rand immer",
+    "Runs and searches any model",
+  ],
   ["model", "engine support/errors immer zod", "Budgets, choices and schedules, which all models share"],
   ["model/quorum", "", "Quorum arithmetic"],
   ["model/network", "", "Links, channels and their faults"],

@@ -68,3 +68,10 @@ export const compactionConfig = z.strictObject({
 })
 
 export type CompactionConfig = z.output<typeof compactionConfig>
+
+/** Names each policy that no step applies. */
+export const notesOnPolicy = ({ kafka, budgets }: CompactionConfig): readonly string[] =>
+  kafka.cleanupPolicy.flatMap((policy) => {
+    const budget = policy === "compact" ? "cleanings" : "retentions"
+    return budgets[budget] > 0 ? [] : `cleanup.policy=${policy} has no effect, because budgets.${budget} is 0.`
+  })

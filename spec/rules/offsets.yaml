@@ -326,7 +326,7 @@
   status: modelled
   coarse: >-
     Only the model consumer-groups has it. A budget replaces the clock, and offsets expire one by one at the latest coordinator.
-    The empty group itself is not deleted. Releases from 2.1 to 2.3 expire only the offsets of empty groups, but have the current rule here.
+    The empty group itself is not deleted. Releases that expire only the offsets of empty groups have the current rule here.
   hides:
     - see: KAFKA-8069
       from: 2.1.0

@@ -24,8 +24,8 @@ test("a defect that was reproduced names its own command", () => {
   for (const { id, real } of defects) {
     const script = scriptNames[id] ?? id
     const commands = [`quorate replay ${id} --real`, ...(script in scripts ? [`npm run ${script}`] : [])]
-    if (id in groupScripts || existsSync(join(packageRoot, "conformance/findings", `${id}.ts`)))
-      commands.push(`npm run finding -- ${id}`)
+    const files = ["", "compaction"].map((folder) => join(packageRoot, "conformance/findings", folder, `${id}.ts`))
+    if (id in groupScripts || files.some(existsSync)) commands.push(`npm run finding -- ${id}`)
     if (real?.is === "reproduced") expect(commands).toContain(real.by)
   }
 })

@@ -48,7 +48,10 @@ test("every scenario has its verdict here", () => {
 })
 
 /** Known bugs that the search of a scenario must hit by itself. */
-const met: Readonly<Record<string, readonly string[]>> = { transactions: ["torn-transaction", "returning-producer"] }
+const met: Readonly<Record<string, readonly string[]>> = {
+  compaction: ["returning-key"],
+  transactions: ["torn-transaction", "returning-producer"],
+}
 
 const check = (...words: readonly string[]) =>
   quorate(packageRoot, ["check", ...words], {}, toyDemonstration, systems).out

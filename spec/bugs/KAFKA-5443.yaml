@@ -11,8 +11,9 @@ config:
   budgets: { records: 1, cleanings: 1, reads: 1, retentionPeriods: 0, brokerCrashes: 0 }
 property: readers-reach-the-end
 length: 4
-affected: no release
-fixed: 0.11.0.0
+affected: old releases of client libraries other than Java's
+fixed: in each library
+versions: none
 fix: >-
   The consumer continues after the last offset of the batch. The Java client was fixed before its release, and other
   libraries years later.

@@ -10,6 +10,7 @@ rules: [compaction.independent-replicas, compaction.tombstones]
 model: compaction
 config:
   kafka: { keys: 1 }
+  compaction: { lastBatch: kept }
   prompt: [fetches]
   budgets: { records: 2, cleanings: 2, retentionPeriods: 1, brokerCrashes: 1 }
 property: deleted-keys-stay-deleted

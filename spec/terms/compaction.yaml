@@ -13,4 +13,4 @@ events:
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k0] } }
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k1] } }
   - { action: CleanLog, choice: { broker: 1, rolls: false } }
-  - { action: StartConsumer, choice: null }
+  - { action: StartConsumer, choice: {} }

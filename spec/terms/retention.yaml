@@ -12,4 +12,4 @@ events:
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k0] } }
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k1] } }
   - { action: DeleteOldSegment, choice: { broker: 1 } }
-  - { action: StartConsumer, choice: null }
+  - { action: StartConsumer, choice: {} }

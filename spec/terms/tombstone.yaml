@@ -13,7 +13,7 @@ events:
   - { action: Produce, choice: { producer: 1, deletes: [k0], puts: [] } }
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k1] } }
   - { action: CleanLog, choice: { broker: 1, rolls: false } }
-  - { action: PassDeleteRetention, choice: null }
+  - { action: PassDeleteRetention, choice: {} }
   - { action: Produce, choice: { producer: 1, deletes: [], puts: [k1] } }
   - { action: CleanLog, choice: { broker: 1, rolls: false } }
-  - { action: StartConsumer, choice: null }
+  - { action: StartConsumer, choice: {} }

@@ -75,6 +75,7 @@ test.each([
   ["out_of_order_sequence_number", "KAFKA-8805"],
   ["org.apache.kafka.common.errors.InvalidPidMappingException", "KAFKA-18019"],
   ["FencedInstanceIdException", "KAFKA-20985"],
+  ["consumer stuck on compacted topic", "KAFKA-7467"],
   ["hanging transaction", "KAFKA-20734"],
   ["INFO Partition [a,3] on broker 5: Cached zkVersion [66] not equal to that in zookeeper", "KAFKA-1382"],
 ])("%s finds %s among the first three", (query, id) => {

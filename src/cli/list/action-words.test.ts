@@ -15,6 +15,8 @@ const anyChoice = {
   from: 1,
   to: 2,
   member: 1,
+  producer: 1,
+  result: "commit",
   consumer: "a",
   partition: "orders-0",
 }

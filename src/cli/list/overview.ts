@@ -10,7 +10,6 @@ const mainScenarios = [
   ["ensemble", "ZooKeeper alone, under every fault type"],
   ["transactions", "transactional producers and their coordinator"],
   ["consumer-groups", "rebalances and offset commits, classic and KIP-848"],
-  ["exactly-once", "transactions in a group that rebalances"],
   ["compaction", "tombstones, transaction markers and retention"],
   ["smallest", "an exhaustive search of a two-broker cluster"],
   ["kip-101", "a counterexample: how Kafka lost records before 0.11"],

@@ -6,7 +6,7 @@ import { compareVersions, lineOf } from "../../formats/spec/versions.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { counted, listed } from "../../support/text.ts"
 
-/** The commits to the functions that the rules cite were read from this release of Kafka on. */
+/** The commits to the functions that the rules cite were read from this release of Kafka on, except those to the log cleaner. */
 const historyFrom = "3.9"
 
 /** A stored recording that the model follows. */
@@ -31,7 +31,7 @@ export function backingOf(profile: string, system: string, stored = storedTapes(
   const tapes = stored
     .filter((tape) => tape.system === system && (line ? kafkaLine(tape.release) === line : tape.release === profile))
     .map(({ release, name }) => ({ release, file: `spec/tapes/${name}` }))
-  const isRead = line !== undefined && compareVersions(line, historyFrom) >= 0
+  const isRead = system !== "compaction" && line !== undefined && compareVersions(line, historyFrom) >= 0
   const releases = listed([...new Set(tapes.map(({ release }) => release))])
   const reading = isRead ? "the history of its source" : "its known bugs"
   if (tapes.length > 0)

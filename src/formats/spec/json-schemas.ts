@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { partAt } from "../../support/validate.ts"
 import { bugSchema, outOfScopeSchema } from "./bugs.ts"
 import { profileSchema } from "./profiles.ts"
 import { rulesSchema } from "./rules.ts"
@@ -38,7 +39,17 @@ export function jsonSchemas(systems: readonly System[], trace: z.ZodType, histor
 
 /** The configuration of each system. It is in the schema of scenarios, and the other schemas refer to it there. */
 const configurations = (systems: readonly System[]): Readonly<Record<string, object>> =>
-  Object.fromEntries(systems.map(({ name, about, config }) => [name, { description: about, ...plain(config) }]))
+  Object.fromEntries(systems.map((system) => [system.name, configuration(system)]))
+
+/** Editors also accept the real names of the settings that have a counterpart, such as `cleanup.policy` under `kafka`. */
+function configuration({ about, config, knownSettings = [] }: System): object {
+  const schema = { description: about, ...plain(config) }
+  for (const { name, in: part, is, gather } of knownSettings) {
+    const keys = partAt(schema, ["properties", part, "properties"]) as Record<string, object> | undefined
+    if (keys && is && !gather) keys[name] ??= { description: `Sets ${is}` }
+  }
+  return schema
+}
 
 /** The value of `model` decides what may stand under `config`. */
 function byModel(schema: z.ZodType, systems: readonly System[], definedIn: string): object {

@@ -53,7 +53,11 @@ function withoutBug({ id, model, says, choice, rules: [rule = ""], ...bug }: Bug
 function hidden(rule: Rule, { version }: Pick<Given, "version">, system: System): readonly LeftOut[] {
   const { profileAt, profileDecides = profileAt === undefined ? [] : [profileAt] } = system
   const subject = rule.id.split(".")[0]?.replace("groups", "group")
-  const isDecided = profileDecides.some(([part]) => part === undefined || part === subject)
+  const parts = profileDecides.map(([part]) => part)
+  // A model that is named after one subject only borrows a few rules from the others.
+  const isDecided = parts.includes(system.name)
+    ? subject === system.name
+    : parts.some((part) => part === undefined || part === subject)
   return hiddenBy(rule)
     .filter((one) => one.from !== undefined || one.until !== undefined)
     .filter((one) => (one.system === undefined ? isDecided : one.system === system.name))

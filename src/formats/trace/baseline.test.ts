@@ -48,6 +48,7 @@ test("frozen values never change", () => {
   const advice = `Stored traces rest on "frozen" in ${baselineFile}, and on format-1.ts. Undo your change, and add a line under "later". Only a new model adds a digest here`
   expect({ ...frozen, "format-1": digest(addedInFormat1) }, advice).toEqual({
     cluster: "107b4531",
+    compaction: "fdba5578",
     "consumer-groups": "1e325c24",
     "exactly-once": "2a3edc35",
     kraft: "a32fdd12",

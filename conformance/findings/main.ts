@@ -6,6 +6,9 @@ import { QuorateError } from "../../src/support/errors.ts"
 import { runCommand } from "../run-command.ts"
 import { abortedSuccessor } from "./aborted-successor.ts"
 import { backgroundRejoin } from "./background-rejoin.ts"
+import { compactedEpoch } from "./compaction/compacted-epoch.ts"
+import { deletedEpoch } from "./compaction/deleted-epoch.ts"
+import { returningKey } from "./compaction/returning-key.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { Finding, Outcome, RecordedOutcome } from "./finding.ts"
 import { groupFinding } from "./groups/group-stage.ts"
@@ -51,6 +54,9 @@ const findings: Readonly<Record<string, AnyFinding>> = {
   "skipped-marker": skippedMarker,
   "offline-partition": offlinePartition,
   "unnoticed-truncation": unnoticedTruncation,
+  "returning-key": returningKey,
+  "compacted-epoch": compactedEpoch,
+  "deleted-epoch": deletedEpoch,
   "kafkajs-lost-record": kafkajsLostRecord,
   "kazoo-two-leaders": kazooTwoLeaders,
   "background-rejoin": backgroundRejoin,

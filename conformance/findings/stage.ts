@@ -1,5 +1,6 @@
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import type { ClusterPlan } from "../../src/servers/kafka-settings.ts"
+import type { Settings } from "../../src/servers/server-processes.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
 import { History } from "../../src/wire/recorder/history.ts"
 import { type Acks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
@@ -62,9 +63,10 @@ export class Stage {
     this.#say(await this.view.row(what))
   }
 
-  async create(topic: string, brokerIds: readonly number[], partitions = 1): Promise<void> {
+  async create(topic: string, brokerIds: readonly number[], partitions = 1, settings: Settings = {}): Promise<void> {
     const assignments = Array.from({ length: partitions }, (_, partitionIndex) => ({ partitionIndex, brokerIds }))
-    const assigned = { numPartitions: -1, replicationFactor: -1, assignments }
+    const configs = Object.entries(settings).map(([name, value]) => ({ name, value: `${value}` }))
+    const assigned = { numPartitions: -1, replicationFactor: -1, assignments, configs }
     await this.cluster.ask(this.#admin, "CreateTopics", { topics: [{ name: topic, ...assigned }], timeoutMs: 1000 })
   }
 

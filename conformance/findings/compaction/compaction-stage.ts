@@ -1,0 +1,63 @@
+import { setTimeout as sleep } from "node:timers/promises"
+import type { Batch } from "../../../src/wire/kafka/records/batch.ts"
+import type { Attempt, Outcome } from "../finding.ts"
+import { Stage } from "../stage.ts"
+import type { KeyedTopic } from "./keyed-topic.ts"
+
+const brokers = [1, 2, 3]
+
+const settings = {
+  "min.insync.replicas": 1,
+  "auto.leader.rebalance.enable": false,
+  "replica.fetch.backoff.ms": 200,
+  "broker.heartbeat.interval.ms": 500,
+  "log.cleaner.backoff.ms": 300,
+}
+
+/** The settings of a topic that is cleaned within a second. */
+export const eagerCompaction = { "cleanup.policy": "compact", "segment.ms": 500, "min.cleanable.dirty.ratio": 0 }
+
+export const hasOffset = (log: readonly Batch[], offset: number): boolean =>
+  log.some(({ records }) => records.some((record) => record.offset === offset))
+
+/** It waits, because a fetch that is still held by the leader would replicate the next record. */
+export async function pauseFollower({ cluster }: Stage, broker: number): Promise<void> {
+  cluster.processes.pause(`${broker}`)
+  await sleep(2000)
+}
+
+/** Plays steps on three brokers, of which broker 1 is the controller. Then each broker leads in turn, and a consumer reads the topics. */
+export async function compareReplicas(
+  attempt: Attempt,
+  play: (stage: Stage) => Promise<readonly KeyedTopic[]>,
+): Promise<Outcome> {
+  const plan = { brokers, controllers: [1], settings }
+  const stage = await Stage.set({ ...attempt, say: () => {} }, plan, { admin: 1, columns: [] })
+  try {
+    const rows = await Promise.all((await play(stage)).map(readFromEach))
+    const diverged = rows.filter(([, ...reads]) => new Set(reads).size > 1).map(([topic]) => topic)
+    const head = ["read_committed, from", ...brokers.map((broker) => `broker ${broker}`)]
+    return {
+      isBroken: diverged.length > 0,
+      logs: [head, ...rows].map(line),
+      result: [diverged.length > 0 ? `In-sync replicas disagree on: ${diverged.join(", ")}.` : "All replicas agree."],
+    }
+  } finally {
+    await stage.close()
+  }
+}
+
+async function readFromEach(topic: KeyedTopic): Promise<readonly string[]> {
+  const row = [topic.name]
+  for (const broker of brokers) {
+    await topic.elect(broker)
+    row.push(await topic.read(broker))
+  }
+  return row
+}
+
+const line = (cells: readonly string[]): string =>
+  cells
+    .map((cell, index) => cell.padEnd(index === 0 ? 28 : 20))
+    .join("")
+    .trimEnd()

@@ -1,0 +1,99 @@
+import { waitFor } from "../../../src/servers/waiting.ts"
+import { type Answers, only } from "../../../src/wire/kafka/messages.ts"
+import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { readBatches, withoutAborted, writeBatches } from "../../../src/wire/kafka/records.ts"
+import { type Acks, fetchFrom, type Isolation, offsets, produce } from "../../../src/wire/recorder/kafka/calls/logs.ts"
+import { PartitionView } from "../partition-view.ts"
+import { ScriptedProducer, succeeds } from "../scripted-producer.ts"
+import type { Stage } from "../stage.ts"
+
+type Produce = ReturnType<typeof produce>
+type Fetched = Answers["Fetch"]["responses"][number]["partitions"][number]
+
+/** The key of the records that keep the cleaner busy. Readers do not show it. */
+const filler = "filler"
+
+/** A topic with one partition and one producer. A record is written as `KEY=VALUE`, and a tombstone as `KEY`. */
+export class KeyedTopic {
+  readonly name: string
+  readonly producer: ScriptedProducer
+  readonly #stage: Stage
+  readonly #view: PartitionView
+
+  constructor(stage: Stage, name: string) {
+    this.name = name
+    this.producer = new ScriptedProducer(stage.client(), name, "KIP-890")
+    this.#stage = stage
+    this.#view = new PartitionView(stage.cluster, name, [])
+  }
+
+  write(leader: number, record: string, acks: Acks = "all"): Promise<void> {
+    return this.#send(leader, produce(this.#view.partition, [record], { acks, wait: 60_000 }), record)
+  }
+
+  writeInTransaction(leader: number, record: string): Promise<void> {
+    return this.#send(leader, this.producer.nextBatch(this.#view.partition, record), record)
+  }
+
+  /** Keeps writing, because only a write rolls a segment, and only a rolled segment starts the cleaner. */
+  async fillUntil(leader: number, isClean: (log: readonly Batch[]) => boolean): Promise<void> {
+    const fill = async (): Promise<boolean> => {
+      await this.write(leader, `${filler}=0`)
+      return isClean((await this.#fetchAll(leader, "read_uncommitted")).flatMap(({ records }) => readBatches(records)))
+    }
+    await waitFor(`the cleaner of ${this.name}`, fill, { seconds: 120, pause: 700 })
+  }
+
+  async untilInSync(broker: number): Promise<void> {
+    const isInSync = async (): Promise<boolean | undefined> => (await this.#view.state())?.isrNodes.includes(broker)
+    await waitFor(`broker ${broker} to join the ISR of ${this.name}`, isInSync, { pause: 300 })
+  }
+
+  /** A clean election: the broker becomes the preferred leader once it is in the ISR. */
+  async elect(broker: number): Promise<void> {
+    await this.untilInSync(broker)
+    await this.#stage.reassign([...new Set([broker, ...this.#stage.cluster.plan.brokers])], this.name)
+    await this.#stage.elect(this.name)
+    // After an acknowledged write, the high watermark of the new leader is up to date.
+    await this.write(broker, `${filler}=0`)
+  }
+
+  /** What a `read_committed` consumer ends up with, if it starts at the beginning. */
+  async read(leader: number): Promise<string> {
+    const start = await this.producer.ask(leader, offsets(this.#view.partition, "earliest"), "send")
+    if (start.type !== "ok") throw new Error(`Kafka did not list the offsets of ${this.name}: ${start.error}`)
+    const responses = await this.#fetchAll(leader, "read_committed", start.offset)
+    const { lastStableOffset, highWatermark } = responses.at(-1) as Fetched
+    if (lastStableOffset < highWatermark) return `stuck at offset ${lastStableOffset}`
+    const batches = responses.flatMap((one) => withoutAborted(readBatches(one.records), one.abortedTransactions ?? []))
+    const latest = new Map(batches.flatMap(({ records }) => records).map(({ key, value }) => [`${key}`, value]))
+    const shown = [...latest].filter(([key, value]) => key !== filler && value !== null)
+    return shown.map(([key, value]) => `${key}=${value}`).join(" ") || "nothing"
+  }
+
+  /** The offset to which this leader makes the followers of epoch 0 truncate. */
+  async describeFirstEpoch(leader: number): Promise<string> {
+    const topics = [{ topic: this.name, partitions: [{ partition: 0, leaderEpoch: 0 }] }]
+    const response = await this.#stage.cluster.ask(leader, "OffsetForLeaderEpoch", { topics })
+    return `  ${this.name}: epoch 0 ends at offset ${response?.topics[0]?.partitions[0]?.endOffset}, according to broker ${leader}`
+  }
+
+  async #fetchAll(leader: number, isolation: Isolation, offset = 0): Promise<readonly Fetched[]> {
+    const { request } = fetchFrom(this.#view.partition, offset, { isolation })
+    const fetched = await waitFor(`broker ${leader} to serve ${this.name}`, async () => {
+      const response = await this.#stage.cluster.ask(leader, "Fetch", request)
+      return response?.responses[0]?.partitions.find(({ errorCode }) => errorCode === 0)
+    })
+    const last = readBatches(fetched.records).at(-1)
+    return last ? [fetched, ...(await this.#fetchAll(leader, isolation, last.lastOffset + 1))] : [fetched]
+  }
+
+  /** The recorder's requests have no keys, so this replaces the record in one. */
+  #send(leader: number, call: Produce, record: string): Promise<void> {
+    const [key = "", value = null] = record.split("=")
+    const { producer, kind } = only(readBatches(call.request.topicData?.[0]?.partitionData?.[0]?.records ?? null))
+    const records = writeBatches([newBatch([{ key, value, timestamp: Date.now() }], { producer, kind })])
+    const request = { ...call.request, topicData: [{ name: this.name, partitionData: [{ index: 0, records }] }] }
+    return succeeds(record, this.producer.ask(leader, { ...call, request }, "send"))
+  }
+}

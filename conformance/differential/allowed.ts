@@ -24,14 +24,25 @@ export interface Allowed {
 
 const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < 600_000
 
-function isBeyondLastBatch({ path, kafka, served }: Difference, { response }: Exchange): boolean {
-  if (typeof kafka === "number") return kafka > Number(served)
+/** What Kafka has returned for the partition of a difference. */
+function batchesAt({ path }: Difference, { response }: Exchange): readonly Batch[] {
   const partitions = (response as Answers["Fetch"]).responses.flatMap((topic) => topic.partitions)
   const { records = null } = partitions.find((one) => path.includes(`partitions[${one.partitionIndex}]`)) ?? {}
+  return readBatches(records)
+}
+
+function isBeyondLastBatch(difference: Difference, exchange: Exchange): boolean {
+  const { kafka, served } = difference
+  if (typeof kafka === "number") return kafka > Number(served)
   return (
-    served === undefined && readBatches(records).every(({ lastOffset }) => lastOffset < (kafka as Batch).firstOffset)
+    served === undefined &&
+    batchesAt(difference, exchange).every(({ lastOffset }) => lastOffset < (kafka as Batch).firstOffset)
   )
 }
+
+/** The timestamps of a batch with a delete horizon are stored as distances from it, in a varying number of bytes. */
+const hasUnstableSize = ({ deleteHorizon, compression, records, firstOffset, lastOffset }: Batch): boolean =>
+  deleteHorizon !== undefined || (compression !== "none" && records.length <= lastOffset - firstOffset)
 
 const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
   (response as Answers["DescribeConfigs"] | undefined)?.results.some(
@@ -89,7 +100,7 @@ export const allowed: readonly Allowed[] = [
   {
     fields: "Times that a broker sets",
     reason: "Each server reads its own clock. Both times must be current",
-    path: /([tT]imestamp|(logAppend|transactionStart)TimeMs)$/,
+    path: /([tT]imestamp|deleteHorizon|(logAppend|transactionStart)TimeMs)$/,
     when: ({ kafka, served }) => isNow(kafka) && isNow(served),
   },
   {
@@ -97,6 +108,12 @@ export const allowed: readonly Allowed[] = [
     reason: "They come from the layout of Kafka's files, and clients ignore them",
     path: /^Fetch.*(records\.size|abortedTransactions\[\d+\])$/,
     when: isBeyondLastBatch,
+  },
+  {
+    fields: "Fetch: the size of a batch that the cleaner has recompressed, or given a delete horizon",
+    reason: "It depends on the compression library and on the clock",
+    path: /^Fetch.*records\.size$/,
+    when: (difference, exchange) => batchesAt(difference, exchange).some(hasUnstableSize),
   },
   {
     fields: "Reads with a negative size limit or an unknown isolation level",

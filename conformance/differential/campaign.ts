@@ -69,7 +69,6 @@ async function play(
   subject: Subject,
   calls: readonly Call[],
 ): Promise<Pick<Outcome, "findings"> & Pick<Finding, "exchanges">> {
-  const host = "127.0.0.1"
   const findings = new Map<string, Finding>()
   function note({ exchanges }: Pair, played: number): void {
     for (const difference of exchanges.flatMap(({ differences }) => differences))
@@ -86,8 +85,7 @@ async function play(
   }
   const cluster = await startCluster({ brokers: 1, controllers: 1, kafka: release, set: { ...commonSettings, ...set } })
   try {
-    const served = { host, port: Number(new URL(cluster.url).port) }
-    const pair = await Pair.open(release, { kafka: { host, port }, served })
+    const pair = await Pair.open(release, port, cluster)
     await subject.play(pair, watched(pair)).finally(() => pair.close())
     note(pair, calls.length)
     return { findings, exchanges: pair.exchanges }

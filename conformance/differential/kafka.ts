@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
 import { isNotYet } from "../../src/commands/test/kafka/refusal.ts"
 import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
 import { waitFor } from "../../src/servers/waiting.ts"
@@ -20,6 +22,7 @@ export const commonSettings = {
   "unclean.leader.election.interval.ms": 300_000,
   "max.connections": 1000,
   "log.cleaner.dedupe.buffer.size": 4_000_000,
+  "log.cleaner.backoff.ms": 50,
   "offsets.topic.replication.factor": 1,
   "transaction.state.log.replication.factor": 1,
   "transaction.state.log.min.isr": 1,
@@ -31,8 +34,9 @@ export const commonSettings = {
   "group.coordinator.append.linger.ms": 0,
   "group.consumer.assignment.interval.ms": 0,
   "group.consumer.assignor.offload.enable": false,
-  // A served cluster has no fetch sessions and no retention.
+  // A served cluster has no fetch sessions.
   "max.incremental.fetch.session.cache.slots": 0,
+  // Retention would depend on the clocks.
   "log.initial.task.delay.ms": 86_400_000,
 }
 
@@ -57,10 +61,14 @@ export async function ask<A extends Api>(server: Connection, api: A, request: Re
 export async function isTestBroker(port: number, release: Release): Promise<boolean> {
   const kafka = await Connection.open({ host: "127.0.0.1", port }).catch(() => undefined)
   if (kafka === undefined) return false
-  const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: ["log.dirs"] }]
-  const { results } = await ask(kafka, "DescribeConfigs", { resources }).finally(() => kafka.close())
+  const folder = await logDirOf(kafka).finally(() => kafka.close())
   const isOfRelease = kafka.levelOf("transaction.version") > 0 === (release === "4.4.0")
-  return isOfRelease && `${results[0]?.configs[0]?.value}`.includes("quorate-servers-")
+  return isOfRelease && folder.includes("quorate-servers-")
+}
+
+async function logDirOf(kafka: Connection): Promise<string> {
+  const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: ["log.dirs"] }]
+  return `${(await ask(kafka, "DescribeConfigs", { resources })).results[0]?.configs[0]?.value}`
 }
 
 const often = { pause: 1 }
@@ -85,6 +93,21 @@ export async function awaitMarkers(kafka: Connection, id: string): Promise<void>
     return !transactionStates[0]?.transactionState.startsWith("Prepare")
   }
   await waitFor(`the markers of ${id}`, isComplete, often)
+}
+
+/** Lets Kafka's cleaner make one pass over partition 0, which ends at `end`. No log is dirty enough for the ratio 1. */
+export async function cleanOnce(kafka: Connection, topic: string, end: number): Promise<void> {
+  async function setRatio(value: string): Promise<void> {
+    const resources = [
+      { resourceType: 2, resourceName: topic, configs: [{ name: "min.cleanable.dirty.ratio", value }] },
+    ]
+    await ask(kafka, "IncrementalAlterConfigs", { resources })
+  }
+  const checkpoints = join(await logDirOf(kafka), "cleaner-offset-checkpoint")
+  await setRatio("0")
+  await waitFor("the cleaner", () => readFileSync(checkpoints, "utf8").includes(`${topic} 0 ${end}\n`), { pause: 10 })
+  await setRatio("1")
+  await awaitMetadata(kafka, topic)
 }
 
 /**

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
 import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import type { ServedCluster } from "../../src/serve/library.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
@@ -39,6 +40,7 @@ const onlyReads = /Describe|List|Fetch|^(Metadata|ApiVersions|FindCoordinator|Of
 /** Kafka and a served cluster during one run. Each request goes to both, and its caller sees only Kafka's ids and responses. */
 export class Pair {
   readonly release: Release
+  readonly cluster: ServedCluster
   /** For requests that are not compared. */
   readonly aside: Both<Connection>
   readonly exchanges: Exchange[] = []
@@ -53,16 +55,19 @@ export class Pair {
   readonly #inFlight = new Map<Exchange, InFlight>()
   #turn: Promise<unknown> = Promise.resolve()
 
-  private constructor(release: Release, addresses: Both<Address>, aside: Both<Connection>) {
+  private constructor(release: Release, cluster: ServedCluster, addresses: Both<Address>, aside: Both<Connection>) {
     this.release = release
+    this.cluster = cluster
     this.#addresses = addresses
     this.aside = aside
   }
 
-  static async open(release: Release, addresses: Both<Address>): Promise<Pair> {
+  static async open(release: Release, kafkaPort: number, cluster: ServedCluster): Promise<Pair> {
+    const host = "127.0.0.1"
+    const addresses = { kafka: { host, port: kafkaPort }, served: { host, port: Number(new URL(cluster.url).port) } }
     const aside = await connect(addresses)
     await Promise.all(Object.values(aside).map(awaitCoordinators))
-    return new Pair(release, addresses, aside)
+    return new Pair(release, cluster, addresses, aside)
   }
 
   /** The servers may be in different states, so further requests are not sent. */

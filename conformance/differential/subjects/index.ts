@@ -1,5 +1,6 @@
 import type { Subject } from "../subject.ts"
 import { cluster } from "./cluster.ts"
+import { compaction } from "./compaction.ts"
 import { groupSubjects } from "./groups/index.ts"
 import { idempotence } from "./idempotence.ts"
 import { operator } from "./operator.ts"
@@ -19,6 +20,7 @@ export const subjects: Readonly<Record<string, Subject>> = {
   idempotence,
   transactions,
   kip890,
+  compaction,
   operator,
   ...groupSubjects,
 }

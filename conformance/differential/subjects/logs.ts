@@ -1,5 +1,6 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
+import type { Settings } from "../../../src/servers/server-processes.ts"
 import { uuid } from "../../../src/wire/kafka/fields.ts"
 import type { Pair, Versions } from "../pair.ts"
 import { mostly, step } from "../subject.ts"
@@ -16,11 +17,12 @@ export interface Logs {
   hasBrokerTimes: boolean
 }
 
-export async function createLogs(pair: Pair): Promise<Logs> {
+export async function createLogs(pair: Pair, settings: Settings = {}): Promise<Logs> {
+  const configs = Object.entries(settings).map(([name, value]) => ({ name, value: `${value}` }))
   const name = pair.named("t")
   const created = await pair.call(
     "CreateTopics",
-    { topics: [{ name, numPartitions: 2, replicationFactor: 1 }] },
+    { topics: [{ name, numPartitions: 2, replicationFactor: 1, configs }] },
     { max: 4 },
   )
   const listed = created && (await pair.call("Metadata", { topics: [{ name }] }, { min: 10 }))

@@ -40,7 +40,8 @@ function senderFields(
   return { transactionalId, ...identityOf(run, sender) }
 }
 
-const versionsOf = ({ followsKip890 }: Transactions, api: string): Versions =>
+/** The version of a request tells the broker which protocol a producer follows. */
+export const versionsOf = ({ followsKip890 }: Pick<Transactions, "followsKip890">, api: string): Versions =>
   followsKip890 ? { min: Number(firstProtocol[api]) + 1 } : { max: Number(firstProtocol[api]) }
 
 /** In an open transaction, Kafka 3.9 accepts a future epoch. It then rejects the marker, and the transaction never ends. */

@@ -22,6 +22,7 @@ test.each([
   ["ZOOKEEPER-2845", 8],
   ["ZAB-1", 21],
   ["KAFKA-18991", 14],
+  ["returning-key", 8],
 ])("the page of %s is stepped through by keys, from disk and without an error", async (trace, steps) => {
   await reading(pageOf(trace), async (page) => {
     for (let step = 1; step <= steps; step += 1) {

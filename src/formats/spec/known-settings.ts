@@ -37,7 +37,7 @@ export function targetOf({ is = "", in: where }: KnownSetting, part: Path): Path
 /** The value of our setting; undefined where the real one has a value without a counterpart. */
 export function translated({ values }: KnownSetting, value: unknown): unknown {
   if (values === undefined) return value
-  if (Array.isArray(value)) return value.map((one) => values[String(one).toLowerCase()] ?? one)
+  if (Array.isArray(value)) return value.flatMap((one) => values[String(one).toLowerCase()] ?? one)
   return values[String(value).toLowerCase()] ?? values["*"]
 }
 

@@ -20,6 +20,7 @@ fix: >-
   In the model, a follower that crosses a gap takes the start offsets of epochs from its leader.
 harm: divergence
 takes: Compaction while two replicas are away, then an election
+workaround: min.compaction.lag.ms above the longest outage (untested)
 needs: [followers]
 symptoms:
   - replicas of a compacted topic have different keys

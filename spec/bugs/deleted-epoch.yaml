@@ -19,6 +19,7 @@ fix: >-
   In the model, the leader epoch cache keeps the start offsets of deleted epochs.
 harm: unread
 takes: Retention while a crashed leader is away; transactions
+workaround: Move the leadership, and replace that replica
 needs: [followers]
 symptoms:
   - last stable offset stays at the log start offset

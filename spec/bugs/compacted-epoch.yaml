@@ -17,7 +17,7 @@ runs: 2000
 affected: from 0.11.0
 fixed: not yet
 fix: >-
-  In the model, a follower that crosses a gap takes the start offsets of epochs from its leader.
+  No release has a fix. In the model, a follower that crosses a gap takes the start offsets of epochs from its leader.
 harm: divergence
 takes: Compaction while two replicas are away, then an election
 workaround: min.compaction.lag.ms above the longest outage (untested)

@@ -16,7 +16,7 @@ length: 7
 affected: from 0.11.0
 fixed: not yet
 fix: >-
-  In the model, the leader epoch cache keeps the start offsets of deleted epochs.
+  No release has a fix. In the model, the leader epoch cache keeps the start offsets of deleted epochs.
 harm: unread
 takes: Retention while a crashed leader is away; transactions
 workaround: Move the leadership, and replace that replica

@@ -18,7 +18,7 @@ length: 8
 affected: all
 fixed: not yet
 fix: >-
-  In the model, a tombstone or a marker stays until all replicas have removed the records that it applies to.
+  No release has a fix. In the model, a tombstone or a marker stays until all replicas have removed the records that it applies to.
 harm: atomicity
 takes: Compaction, and an outage beyond delete.retention.ms
 workaround: Empty that replica's log before the broker returns

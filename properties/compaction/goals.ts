@@ -54,6 +54,7 @@ export const compactionGoals: readonly Property<State>[] = [
     name: "a-slow-consumer-misses-a-tombstone",
     says: "A consumer keeps a deleted key, because it took longer than delete.retention.ms to reach the tombstone",
     isNotice: true,
+    cites: ["compaction.tombstones"],
     reached: (_, state) =>
       runningReaders(state).some((reader) =>
         wrongKeys(state, reader).some(({ latest }) => latest.value === null && reader.wasLateFor(latest.offset)),
@@ -95,6 +96,10 @@ export const needsOfCompaction: Needs<CompactionConfig> = {
   "followers-cross-gaps": need("no outageOrder", ({ kafka }) => kafka.outageOrder.length === 0),
   "producers-are-remembered": need("an idempotent or transactional producer", ({ kafka }) =>
     kafka.producers.some((type) => type !== "plain"),
+  ),
+  "a-slow-consumer-misses-a-tombstone": need(
+    "a consumer, two records, two passes and a retention period",
+    (config) => config.budgets.reads > 0 && expires(config, 2, 2),
   ),
   "aborted-values-stay-hidden": transactions,
   "markers-outlive-their-records": transactions,

@@ -28,7 +28,7 @@ Starting the service
   --service-port N          the service's HTTP port, if it cannot take {port}
   --restart POLICY          on-failure (default), always or never
   --start-timeout TIME      how long an instance may take to start (default 2m)
-  --brokers, --topic, --kafka, --set, --set-file   as in quorate serve. A compacted topic: --topic NAME:3:cleanup.policy=compact
+  --brokers, --topic, --kafka, --set, --set-file   as in quorate serve, such as --topic NAME:3:cleanup.policy=compact
 
 Input
   --input TOPIC,…           the topics that the application reads

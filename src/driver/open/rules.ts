@@ -25,7 +25,7 @@ export const withoutEffect = new Set([
   ...keysOf("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
   ...keysOf("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
   "kraft.addVoterAnswer",
-  ...keysOf("compaction", "partialIndex replicas gaps epochStarts nextOffset emptyMarkers"),
+  ...keysOf("compaction", "partialIndex replicas gaps epochStarts deletedEpochs nextOffset emptyMarkers"),
   ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
   ...keysOf(
     "kafka",

@@ -66,9 +66,9 @@ function newsOfClients(before: State, after: State, { action, choice }: Step): r
   const known = action === "StartConsumer" ? 0 : before.consumer?.received.length
   const received = after.consumer?.received.slice(known) ?? []
   const sent = after.written.at(-1)
-  const does = sent && `writes ${batchText(sent)}${sent.producer?.isTransactional ? " in a transaction" : ""}`
+  const does = sent ? `writes ${batchText(sent)}${sent.producer?.isTransactional ? " in a transaction" : ""}` : "writes"
   return [
-    ...deedIn({ Produce: ["producer {producer}", `${does}`] }, { action, choice }),
+    ...deedIn({ Produce: ["producer {producer}", does] }, { action, choice }),
     ...those([received.length > 0, { who: "the consumer", does: `reads ${listed(received.map(recordText))}` }]),
   ]
 }

@@ -65,7 +65,7 @@ test("plans have each usual fault that fits the application, and only its own re
   const faults = fc.sample(faultPlans({ requests: ["Produce", "Metadata"] }), { seed: 1, numRuns: 300 }).flat()
   expect(new Set(faults.map(({ at }) => at))).toEqual(new Set(["record", "Produce", "Metadata"]))
   expect(new Set(faults.map(({ kind }) => kind))).toEqual(
-    new Set(usualFaults.filter((kind) => !/^expire|^second|^dependency/.test(kind))),
+    new Set(usualFaults.filter((kind) => !/^compact|^expire|^second|^dependency/.test(kind))),
   )
 })
 

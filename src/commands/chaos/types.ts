@@ -127,10 +127,11 @@ export interface ShrunkFailure<Property extends string = ApplicationProperty, Fa
 }
 
 /** The result of `testApplication`. */
-export interface ChaosReport<
-  Property extends string = ApplicationProperty,
-  Fault extends { readonly kind: string } = PlannedFault,
-> extends Pick<FaultRun, "verdict">,
+export interface ChaosReport extends FaultReport<ApplicationProperty, PlannedFault> {}
+
+/** The result of a search for faults, on Kafka or on ZooKeeper. */
+export interface FaultReport<Property extends string, Fault extends { readonly kind: string }>
+  extends Pick<FaultRun, "verdict">,
     RunEvidence {
   /** For each enabled property, how often it was checked. */
   readonly checks: Readonly<Partial<Record<Property, number>>>

@@ -1,4 +1,4 @@
-import type { ApplicationFailure, ChaosReport, ShrunkFailure } from "../types.ts"
+import type { ApplicationFailure, FaultReport, ShrunkFailure } from "../types.ts"
 import type { RunLog } from "./log.ts"
 
 /* This folder supervises instances, plays runs and shrinks failures. It knows neither Kafka nor ZooKeeper. */
@@ -22,7 +22,7 @@ export type PlanOf<Run extends Outcome> = readonly Run["plan"][number][]
 export type KindOf<Run extends Outcome> = Run["plan"][number]["kind"]
 export type PropertyOf<Run extends Outcome> = NonNullable<Run["breach"]>["property"]
 export type FailureOf<Run extends Outcome = Outcome> = ShrunkFailure<PropertyOf<Run>, Run["plan"][number]>
-export type ReportOf<Run extends Outcome = Outcome> = ChaosReport<PropertyOf<Run>, Run["plan"][number]>
+export type ReportOf<Run extends Outcome = Outcome> = FaultReport<PropertyOf<Run>, Run["plan"][number]>
 
 /** With `final`, the run has stalled and still waits. It may yet catch up. */
 export type Provisional<Run> = Run & { readonly final?: Promise<Run> }

@@ -1,5 +1,5 @@
 import type { EnsembleOptions } from "../../../serve/index.ts"
-import type { ApplicationContext, ApplicationFailure, ChaosOptions, ChaosReport } from "../types.ts"
+import type { ApplicationContext, ApplicationFailure, ChaosOptions, FaultReport } from "../types.ts"
 import type { lockFaults, lockProperties } from "./catalogue.ts"
 
 /** A fault type on ZooKeeper. `quorate help chaos` describes each. */
@@ -74,4 +74,4 @@ export interface LockOptions extends Pick<ChaosOptions, SharedOption>, Pick<Ense
 }
 
 /** The result of `testLocks`. */
-export type LockReport = ChaosReport<LockProperty, LockFault>
+export type LockReport = FaultReport<LockProperty, LockFault>

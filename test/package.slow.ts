@@ -133,7 +133,7 @@ describe("installed from npm pack, where there is nothing else", () => {
     const bytes = files
       .map((path) => statSync(join(installed, path)))
       .reduce((sum, stat) => sum + (stat.isFile() ? stat.size : 0), 0)
-    expect(bytes).toBeLessThan(13_500_000)
+    expect(bytes).toBeLessThan(13_000_000)
   })
 
   test("the links of its pages lead somewhere", () => {

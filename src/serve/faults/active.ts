@@ -10,6 +10,17 @@ export interface Damage {
   repair(): void
 }
 
+/** Cuts the link between two processes, in both directions. */
+export function cutLink<End>(
+  { driver }: { readonly driver: { setLink(one: End, other: End, carries: boolean): void } },
+  command: string,
+  one: End,
+  other: End,
+): Damage {
+  driver.setLink(one, other, false)
+  return { command, kind: "link", id: [one, other].sort().join(), repair: () => driver.setLink(one, other, true) }
+}
+
 /** The faults that last. Several can break the same thing, which is repaired when the last of them ends. */
 export class ActiveFaults {
   #all: readonly Damage[] = []

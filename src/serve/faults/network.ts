@@ -1,10 +1,9 @@
 import { brokerProcess } from "../../model/broker/names.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { controllerName } from "../../model/kraft/quorum/voters.ts"
-import type { ProcessName } from "../../model/network/state.ts"
 import { outsideClient } from "../../model/open/cluster.ts"
 import { refuse } from "../usage.ts"
-import type { Damage } from "./active.ts"
+import { cutLink, type Damage } from "./active.ts"
 import { controllerOf, idOf, type Scene } from "./scene.ts"
 import type { LinkEnd } from "./types.ts"
 
@@ -27,11 +26,6 @@ export function isolateController(scene: Scene, controller?: number): readonly D
   const others = scene.driver.controllers.filter((one) => one !== own)
   if (others.length === 0) refuse("there is no other controller to be isolated from")
   return others.map((other) => cutLink(scene, `isolate-controller ${own}`, controllerName(own), controllerName(other)))
-}
-
-function cutLink({ driver }: Scene, command: string, one: ProcessName, other: ProcessName): Damage {
-  driver.setLink(one, other, false)
-  return { command, kind: "link", id: [one, other].sort().join(), repair: () => driver.setLink(one, other, true) }
 }
 
 const holding =

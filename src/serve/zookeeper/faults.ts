@@ -1,6 +1,6 @@
 import { crash, start } from "../../model/zookeeper/atomic/lifecycle.ts"
 import { list } from "../../support/nearest.ts"
-import type { Damage } from "../faults/active.ts"
+import { cutLink } from "../faults/active.ts"
 import { type Causes, idAmong, type Target } from "../faults/target.ts"
 import { ensembleUsages } from "../faults/usages.ts"
 import { refuse } from "../usage.ts"
@@ -86,9 +86,4 @@ function clientOf({ listeners, sessions }: Keeper, given: string | undefined): s
     known.find((id) => Number(id) === Number(given)) ??
     refuse(`expected a session or a listener (${list([...known, ...listeners], 8)}), found ${given}`)
   )
-}
-
-function cutLink({ driver }: Keeper, command: string, one: number, other: number): Damage {
-  driver.setLink(one, other, false)
-  return { command, kind: "link", id: [one, other].sort().join(), repair: () => driver.setLink(one, other, true) }
 }

@@ -3,7 +3,7 @@ import { afterHealing, always, alwaysNext, type Property } from "../../src/engin
 import type { Batch } from "../../src/model/compaction/batch.ts"
 import { type Log, producersOf } from "../../src/model/compaction/log.ts"
 import type { OfBroker } from "../../src/model/compaction/replication.ts"
-import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
+import { brokersOf, logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import { markerOf, recordsThatAre } from "./facts.ts"
 
 /** The log that a step has compacted in a whole pass. */
@@ -42,8 +42,7 @@ export const replicaProperties: readonly Property<State>[] = [
     cites: ["compaction.gaps", "compaction.last-batch"],
     broken(state) {
       const { end } = logOf(state)
-      const brokers = Object.keys(state.logs).map(Number)
-      const broker = brokers.find((id) => !state.isr.includes(id) || logOf(state, id).end !== end)
+      const broker = brokersOf(state).find((id) => !state.isr.includes(id) || logOf(state, id).end !== end)
       return broker ? { broker, offset: logOf(state, broker).end, end } : null
     },
   }),
@@ -53,11 +52,12 @@ export const replicaProperties: readonly Property<State>[] = [
     cites: ["compaction.markers", "compaction.marker-keys"],
     broken(before, after, step) {
       const pass = passIn(before, after, step)
+      if (pass === null) return null
       const hasMarker = ({ batches }: Log, offset: number): boolean =>
         batches.some(({ first, records }) => first === offset && records.length > 0)
-      for (const batch of pass?.is.batches ?? []) {
+      for (const batch of pass.is.batches) {
         const offset = batch.marker ? undefined : markerOf(after.written, batch)?.first
-        if (pass && offset && hasMarker(pass.was, offset) && !hasMarker(pass.is, offset))
+        if (offset && hasMarker(pass.was, offset) && !hasMarker(pass.is, offset))
           return { broker: pass.broker, offset, data: batch.first }
       }
       return null

@@ -130,7 +130,7 @@ function afterPass(config: CompactionConfig, state: View, { broker, rolls }: Cle
   const dirtyFrom = mapEnd ?? end
   const logs = (): readonly Log[] =>
     eachBroker(config).map((one) => (one.broker === broker ? { ...log, dirtyFrom } : logOf(state, one.broker)))
-  // The fix only waits for the others. It must not hide a cleaner that gives up a marker too early by itself.
+  // The fix only waits for the others. It must not hide a cleaner that removes a marker too early by itself.
   const waits = (batch: Batch): boolean =>
     config.compaction.replicas === "coordinated" &&
     !hasDataOf(log, batch) &&

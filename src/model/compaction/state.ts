@@ -35,6 +35,8 @@ export interface CompactedPartition {
 
 export type PartitionDraft = Draft<CompactedPartition>
 
+export const brokersOf = ({ logs }: CompactedPartition): readonly BrokerId[] => Object.keys(logs).map(Number)
+
 /** A broker's log as plain data, by default the leader's. Effects replace a log, and never change it in place. */
 export function logOf(state: Pick<CompactedPartition, "logs" | "leader">, broker = state.leader): Log {
   const log = state.logs[broker]

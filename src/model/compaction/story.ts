@@ -2,7 +2,7 @@ import type { Happening, Step, Story } from "../../engine/index.ts"
 import { type Deeds, deedIn, filled, listed, those } from "../story-parts.ts"
 import type { Batch, KeyedRecord } from "./batch.ts"
 import { batchesFrom, type Log } from "./log.ts"
-import { type CompactedPartition, logOf } from "./state.ts"
+import { brokersOf, type CompactedPartition, logOf } from "./state.ts"
 
 type State = CompactedPartition
 
@@ -72,8 +72,6 @@ function newsOfClients(before: State, after: State, { action, choice }: Step): r
     ...those([received.length > 0, { who: "the consumer", does: `reads ${listed(received.map(recordText))}` }]),
   ]
 }
-
-const brokersOf = ({ logs }: State): readonly number[] => Object.keys(logs).map(Number)
 
 export const compactionStory: Story<State> = {
   summary: (state) => ({

@@ -74,7 +74,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
     "cli",
-    "commands engine formats model oracle page properties serve servers support wire node yaml",
+    "commands engine formats model oracle page properties serve servers support wire node yaml jiti",
     "Parses, prints and exits",
   ],
   ["library-configs", "engine formats model properties", "The models as the library offers them"],

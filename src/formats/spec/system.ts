@@ -52,6 +52,36 @@ export interface TraceFitting {
   readonly narrowings: Readonly<Record<string, Narrowing>>
 }
 
+/** Functions that replace decisions of a model, by the rule's name. Each gets the decision's input and the original rule. */
+export type RuleFunctions = Readonly<Record<string, ((input: never, original: never) => unknown) | undefined>>
+
+/** A decision that a user can replace. */
+export interface ReplaceableRule {
+  /** The properties that only restate the original rule. They are not checked once it is replaced. */
+  readonly restatedBy: readonly string[]
+  /** What a scenario needs so that the model makes this decision: "kraft.grain: raft or voters". */
+  readonly needs?: string
+}
+
+/** How often this thread has called a replaced rule, and how often the result differed from the original's. */
+export interface RuleUsage {
+  calls: number
+  differences: number
+}
+
+/** A user's properties and rules, as part of a system. */
+export interface AppliedExtension {
+  /** The system without them. */
+  readonly base: System
+  readonly properties: readonly Property<object>[]
+  readonly rules: RuleFunctions
+  readonly usage: Readonly<Record<string, RuleUsage>>
+  /** One byte for each rule, in the order of `rules`. Any thread sets it when that rule's result differs from the original's. */
+  readonly differenceFlags: Uint8Array
+  /** The module that exports them, as the user named it. */
+  readonly file: string | undefined
+}
+
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */
 export interface SystemDefinition<Config, S extends object> {
   /** As in `model:` of a scenario: `cluster`, `zookeeper`. */
@@ -85,7 +115,12 @@ export interface SystemDefinition<Config, S extends object> {
   readonly startsWith?: { readonly because: string }
   /** The first release that the model no longer describes, and why. */
   readonly endsWith?: { readonly version: string; readonly because: string }
-  model(config: Config): Model<S>
+  /** `rules` replace some of the decisions that `replaceableRules` names. */
+  model(config: Config, rules?: RuleFunctions): Model<S>
+  /** By name: the decisions that a user can replace with a function. */
+  readonly replaceableRules?: Readonly<Record<string, ReplaceableRule>>
+  /** Present if a user has added properties to this system, or replaced some of its rules. */
+  readonly extension?: AppliedExtension
   /** Increase this when you fix the model without adding a choice, so that saved searches restart. Default: 0. */
   revision?(config: Config): number
   /** The assumptions behind a passing check, in one sentence. */

@@ -1,0 +1,114 @@
+import { described } from "../../engine/answers.ts"
+import { checkProperties } from "../../engine/check-model.ts"
+import type { Model, Property } from "../../engine/index.ts"
+import { isPlainRecord } from "../../engine/intern.ts"
+import { QuorateError } from "../../support/errors.ts"
+import { guardRule, type RuleFunction } from "./guard-rule.ts"
+import { type AppliedExtension, propertiesByName, type RuleFunctions, type RuleUsage, type System } from "./system.ts"
+
+/** What a user adds to a system: the exports of `--module`, or the same in a test. */
+export interface Extension {
+  readonly properties?: readonly Property<never>[] | undefined
+  readonly rules?: object | undefined
+  /** The module's path, for messages and commands. */
+  readonly file?: string | undefined
+  /** The flags of the first thread, in the other threads of a check. */
+  readonly differenceFlags?: Uint8Array | undefined
+}
+
+/** Extends each system. A rule that one of them lacks is an error only when that system builds a model. */
+export const extendSystems = (systems: readonly System[], extension: Extension): readonly System[] =>
+  systems.map((system) => extendSystem(system, extension))
+
+/** A system whose models use the given rules, and which also checks the given properties. */
+export function extendSystem(
+  system: System,
+  { properties = [], rules = {}, file, differenceFlags }: Extension,
+): System {
+  checkProperties(properties)
+  checkRules(rules)
+  if (properties.length === 0 && Object.keys(rules).length === 0) return system
+  const earlier = system.extension
+  const allRules: RuleFunctions = { ...earlier?.rules, ...rules }
+  const names = Object.keys(allRules)
+  const extension: AppliedExtension = {
+    base: earlier?.base ?? system,
+    properties: [...new Set([...(earlier?.properties ?? []), ...(properties as readonly Property<object>[])])],
+    rules: allRules,
+    usage: Object.fromEntries(names.map((name) => [name, { calls: 0, differences: 0 }])),
+    differenceFlags: differenceFlags ?? new Uint8Array(new SharedArrayBuffer(names.length)),
+    file,
+  }
+  const { base } = extension
+  const restated = restatedProperties(extension)
+  const isRestated = ({ name }: Property<object>): boolean => restated.includes(name)
+  return {
+    ...base,
+    extension,
+    model: (config) => buildModel(extension, config, names),
+    properties: (config) => [...base.properties(config).filter((one) => !isRestated(one)), ...extension.properties],
+    unpromised: (config) => [...(base.unpromised?.(config) ?? []), ...base.properties(config).filter(isRestated)],
+    needOf: (property) => (restated.includes(property) ? "the original rule" : base.needOf?.(property)),
+  }
+}
+
+/** The same system and properties, but with the original of these rules, or of all. */
+export function withoutRules(system: System, names: readonly string[] = replacedRules(system)): System {
+  const { extension } = system
+  if (extension === undefined) return system
+  const kept = replacedRules(system).filter((name) => !names.includes(name))
+  return { ...system, model: (config) => buildModel(extension, config, kept) }
+}
+
+/** The names of the rules that a user has replaced. */
+export const replacedRules = ({ extension }: System): readonly string[] => Object.keys(extension?.rules ?? {})
+
+/** The names of the properties that only restate a replaced rule. */
+export const restatedProperties = ({ base, rules }: AppliedExtension): readonly string[] => [
+  ...new Set(Object.keys(rules).flatMap((name) => base.replaceableRules?.[name]?.restatedBy ?? [])),
+]
+
+function checkRules(rules: unknown): void {
+  if (!isPlainRecord(rules))
+    throw new QuorateError("BAD_MODEL", `rules is ${described(rules)}; it must be an object with one function per rule`)
+  for (const [name, rule] of Object.entries(rules))
+    if (typeof rule !== "function")
+      throw new QuorateError(
+        "BAD_MODEL",
+        `rule ${name} is ${described(rule)}; it must be a function, (input, original) => result`,
+      )
+}
+
+function buildModel(extension: AppliedExtension, config: unknown, names: readonly string[]): Model<object> {
+  checkNames(extension, config)
+  const rules = Object.fromEntries(names.map((name) => [name, countedRule(extension, name)]))
+  const model = names.length === 0 ? extension.base.model(config) : extension.base.model(config, rules)
+  return { ...model, symmetry: { none: "your own properties and rules may treat some servers differently" } }
+}
+
+function checkNames({ base, rules, properties }: AppliedExtension, config: unknown): void {
+  const valid = Object.keys(base.replaceableRules ?? {})
+  const unknown = Object.keys(rules).find((name) => !valid.includes(name))
+  if (unknown !== undefined) {
+    const hint = valid.length === 0 ? "; it has none that can be replaced" : `; it has ${valid.join(", ")}`
+    throw new QuorateError("BAD_MODEL", `rule ${unknown}: the model ${base.name} has no such rule${hint}`)
+  }
+  if (properties.length === 0) return
+  const taken = propertiesByName(base, config).find(({ name }) => properties.some((own) => own.name === name))
+  if (taken !== undefined)
+    throw new QuorateError(
+      "BAD_MODEL",
+      `property ${taken.name}: the model ${base.name} has a property of that name. Rename yours`,
+    )
+}
+
+function countedRule({ rules, usage, differenceFlags }: AppliedExtension, name: string): RuleFunction {
+  const counts = usage[name] as RuleUsage
+  const index = Object.keys(rules).indexOf(name)
+  return guardRule(name, rules[name] as RuleFunction, (differs) => {
+    counts.calls += 1
+    if (!differs) return
+    counts.differences += 1
+    differenceFlags[index] = 1
+  })
+}

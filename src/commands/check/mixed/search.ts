@@ -60,13 +60,15 @@ export function planOf(scenario: Scenario, options: SearchOptions): Plan {
     knownDefects,
     unexcusedDefects = [],
     allowedLosses,
-    propertyNames,
     tracesMaySet = [],
     run,
   } = scenario
   const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
   checkOptions({ runs, seed, depth })
   const more = options.properties as readonly Property<object>[] | undefined
+  // A scenario file lists only the model's properties, so its list does not exclude the user's.
+  const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
+  const propertyNames = scenario.propertyNames && [...new Set([...scenario.propertyNames, ...ownNames])]
   const insistsOnGoals = options.runs === undefined && !isEndless
   // A user who asks for fewer runs than usual wants a quick answer.
   const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []

@@ -1,5 +1,6 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../../engine/index.ts"
 import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
+import { withoutRules } from "../../../formats/spec/extension.ts"
 import { correctionsOf } from "../../../formats/spec/known-defects.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
 import { type Alternative, settingsOf, varied } from "../../../formats/spec/variations.ts"
@@ -16,6 +17,8 @@ export interface Variation {
   readonly budgets?: Readonly<Record<string, number>>
   /** The known bugs that are fixed. */
   readonly corrected: readonly string[]
+  /** The model has the originals of the rules that a user has replaced with functions. */
+  readonly originalRules?: true
 }
 
 /** A variation, built. */
@@ -39,10 +42,13 @@ const keptMax = 48
 
 export function newSubjects(plan: Plan): Subjects {
   const kept = new Map<string, Subject | undefined>()
+  const original: Plan = { ...plan, system: withoutRules(plan.system) }
   return (variation, isWatched = false) => {
     const settings = settingsIn(plan, variation)
-    const key = JSON.stringify([settings.map(({ text }) => text), isWatched])
-    const subject = kept.has(key) ? kept.get(key) : build(plan, settings, isWatched)
+    const key = JSON.stringify([settings.map(({ text }) => text), isWatched, variation.originalRules])
+    const subject = kept.has(key)
+      ? kept.get(key)
+      : build(variation.originalRules ? original : plan, settings, isWatched)
     kept.delete(key)
     kept.set(key, subject)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)

@@ -91,9 +91,25 @@ function scenarioWith(bug: Bug): Scenario {
   return { ...scenario, knownDefects, unexcusedDefects }
 }
 
-function blindPlan(bug: Bug, seed: number): Plan {
+function directedPlan(bug: Bug, seed: number): Plan {
   const plan = planOf(scenarioWith(bug), { seed, isEndless: true })
   return { ...plan, withoutTraces: tracesOfRules(bug, plan.system) }
+}
+
+/** A blind search does not know which rules have changed. */
+const blindPlan = (bug: Bug, seed: number): Plan => ({ ...directedPlan(bug, seed), chosenRules: [] })
+
+/** Whether `--set` brings a bug back with the rule of an older release. */
+export const hasOldRule = (bug: Bug): boolean =>
+  bug.mended === undefined &&
+  ruleChoices(systemOf(bug.document, systems, bug.model)).some(
+    ({ id, labels }) => labels?.[bug.choice[id] ?? ""] === "older",
+  )
+
+/** One side of the comparison of the directed search with the undirected one. */
+export function examineOldRule(bug: Bug, seed: number, secondsMax: number, mode: "directed" | "undirected"): Examined {
+  const plan = mode === "directed" ? directedPlan(bug, seed) : blindPlan(bug, seed)
+  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax)
 }
 
 /** The search of `check --budget` for a bug of the catalogue, without the traces of its rules. */
@@ -122,7 +138,7 @@ export function examineChoice(name: string, set: string, seed: number): Examined
   const wrong = parseOverride(set)
   const plan = planOf(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
   const value = ruleChoices(plan.system).find(({ id }) => id === wrong.path.join("."))?.values[0]
-  return examine({ ...plan, withoutTraces: "all" }, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
+  return examine({ ...plan, withoutTraces: "all", chosenRules: [] }, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
 }
 
 /** Does the jobs of a plan on one thread, until some steps violate a property that they do not break with the correction. */
@@ -157,7 +173,7 @@ function examine(
   }
 
   for (const { tally } of resultsOf(workBeyondOthers, jobs, shouldStop)) {
-    runs += tally.runs
+    runs += tally.runs + (tally.directedRuns ?? 0)
     if (tally.broken === null) continue
     const shrunk = shrinks && shrinkFinding(plan, { ...judging, shouldStop: () => false }, tally.broken)
     const steps = shrunk && { steps: shrunk.violation.steps.length }

@@ -4,7 +4,7 @@ import { planOf } from "./mixed/search.ts"
 import { spentBy } from "./mixed/tally.ts"
 import type { Outcome } from "./outcome.ts"
 
-/** The comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */
+/** The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */
 const limits = { runs: 240, states: 50_000 } as const
 
 export const hasVisitedAll = ({ report }: Outcome): boolean =>
@@ -15,13 +15,21 @@ export function unusedIn(outcome: Outcome, shouldStop: () => boolean): Unused {
   const { rules = [], budgets = [] } = scenario.chosen ?? {}
   const { distinct } = report.states
   const spent = searched?.tally.spent ?? spentBy(scenario.model, report.coverage.actions)
+  const unspent = budgets.filter((name) => !spent[name])
+  if (searched !== undefined) {
+    const { changedRules, runs } = searched.report
+    const idle = changedRules.filter(
+      ({ rule, hasEffect }) => !hasEffect && rules.some(({ id, value }) => rule === `${id}=${value}`),
+    )
+    return { rules: idle.map(({ rule }) => rule), comparedRuns: idle.length === 0 ? 0 : runs, budgets: unspent }
+  }
   const runs = Math.max(1, Math.min(limits.runs, report.engine === "random" ? report.runs : distinct))
   const seed = report.engine === "random" ? report.seed : undefined
-  const plan = planOf(searched ? scenario : { ...scenario, variations: [] }, { runs, seed })
+  const plan = planOf({ ...scenario, variations: [] }, { runs, seed })
   const idle = idleRules(plan, rules, hasVisitedAll(outcome) && distinct <= limits.states, shouldStop)
   return {
     rules: idle.map(({ id, value }) => `${id}=${value}`),
     comparedRuns: idle.length === 0 ? 0 : runs,
-    budgets: budgets.filter((name) => !spent[name]),
+    budgets: unspent,
   }
 }

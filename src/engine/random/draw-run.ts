@@ -11,6 +11,7 @@ import { confirmRun, type Judged } from "./confirm-run.ts"
 import type { Focus } from "./event-kinds.ts"
 import { events } from "./events.ts"
 import { healWalk } from "./heal-walk.ts"
+import type { RunPath } from "./path.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
 import { races } from "./races.ts"
 import { newPicker } from "./strategy.ts"
@@ -55,12 +56,13 @@ export interface RunObserver<S extends object> {
 /**
  * Makes a random run, and checks each step. One run in `healEvery` is healed at its end, and then `afterHealing` is checked.
  * Such a run has a random length, because later steps often repair by chance what could not have healed on its own.
- * The steps of healing are checked like all others.
+ * The steps of healing are checked like all others. An empty `path` is filled with the run and its full healing.
  */
 export function drawRun<S extends object>(
   context: RunContext<S>,
   random: RandomSource,
   observer: RunObserver<S>,
+  path?: RunPath<S>,
 ): DrawnRun<S> {
   const { judge, depth, lastRun, strategy } = context
   const walk = context.walks.next(lastRun.steps)
@@ -70,6 +72,11 @@ export function drawRun<S extends object>(
   const heals = judge.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
   const length = heals && !hasEvents(strategy) ? random.nextInt(0, depth - 1) : depth - 1
   const steps: EnabledStep<S>[] = []
+  const record = (step: number): void => {
+    path?.steps.push(walk.stepOf(step))
+    path?.states.push(walk.state())
+  }
+  path?.states.push(walk.state())
   observer.onRun(walk)
   if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: true }) }
   while (steps.length < length) {
@@ -82,11 +89,12 @@ export function drawRun<S extends object>(
     const step = walk.stepOf(number)
     walk.take(number)
     steps.push(step)
+    record(number)
     lastRun.steps += 1
     observer.onStep(step, walk)
     if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: null }) }
   }
-  return heals ? judgeHealing(context, walk, steps, observer) : { steps }
+  return heals ? judgeHealing(context, walk, steps, observer, record) : { steps }
 }
 
 function pickerOf<S extends object>(
@@ -110,13 +118,15 @@ function judgeHealing<S extends object>(
   walk: Walk<S>,
   steps: readonly EnabledStep<S>[],
   observer: RunObserver<S>,
+  record: (step: number) => void,
 ): DrawnRun<S> {
+  const recorded = context.judge.endings.find(({ faultsStay }) => !faultsStay)
   const goBack = walk.mark()
   let run: DrawnRun<S> = { steps }
   let count = 0
   for (const ending of context.judge.endings) {
     if (count > 0) goBack()
-    const healed = healWalk(walk, context.healingStepsMax, ending)
+    const healed = healWalk(walk, context.healingStepsMax, ending, ending === recorded ? record : undefined)
     count += healed.steps.length
     if (walk.isBroken) {
       const all = [...steps, ...healed.steps]

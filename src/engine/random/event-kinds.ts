@@ -32,6 +32,8 @@ export interface Focus {
   readonly part?: readonly string[]
   /** Steps that lead to a rare state. Runs of `events` begin with some of them, and put other events between them. */
   readonly opening?: readonly Step[]
+  /** Steps that lead to a state worth searching from. Runs of `events` and `races` take all of them first. */
+  readonly prefix?: readonly Step[]
 }
 
 /** A budget beyond this says "as often as you like", and not "more often than the others". */

@@ -11,7 +11,7 @@ import type { Walk } from "./walk.ts"
  * it holds back some steps, and some events come in the middle of the protocol.
  */
 export const events = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
-  new EventRun(new Moves(walk, start), start.focus).steps(start.focus.opening)
+  new EventRun(new Moves(walk, start), start.focus).steps(start.focus)
 
 /** Something that can happen next. It returns its step, if it has one. */
 interface Option {
@@ -47,15 +47,20 @@ class EventRun<S extends object> {
     this.#delays = new Delays(cast.protocol, chance)
   }
 
-  *steps(opening: readonly Step[] | undefined): Steps {
+  *steps({ opening, prefix }: Focus): Steps {
     const chance = this.#chance
     const hurries = chance.pick([0, 0.15, 0.4])
     const load = chance.pick([0, 0, 0.3, 0.6])
     if (opening !== undefined) yield* this.#follow(opening)
+    if (prefix !== undefined) yield* this.#followPrefix(prefix)
     // A start that is not at rest is like the time after an event.
     this.#delays.afterEvent()
     if (chance.happens(0.5)) yield* this.#settle()
-    for (let left = chance.pick(opening ? [1, 2, 3, 4, 6, 8] : [2, 3, 4, 6, 8, 10, 12, 16]); left > 0; left -= 1) {
+    for (
+      let left = chance.pick(opening || prefix?.length ? [1, 2, 3, 4, 6, 8] : [2, 3, 4, 6, 8, 10, 12, 16]);
+      left > 0;
+      left -= 1
+    ) {
       const request = this.#moves.load(load)
       if (request !== undefined) {
         yield request
@@ -96,6 +101,18 @@ class EventRun<S extends object> {
       const step = chance.happens(departs / 2) ? undefined : this.#moves.stepLike(wanted)
       if (step !== undefined) yield step
     }
+  }
+
+  /** Takes all the steps. Half of the runs add an event on the way, since the harm may need something to happen first. */
+  *#followPrefix(steps: readonly Step[]): Steps {
+    const chance = this.#chance
+    if (chance.happens(0.5)) return yield* this.#moves.follow(steps)
+    const at = chance.below(steps.length + 1)
+    yield* this.#moves.follow(steps.slice(0, at))
+    const event = this.#moves.load(0.3) ?? this.#drawOption()?.happen()
+    if (event !== undefined) yield event
+    if (chance.happens(0.3)) yield* this.#settle()
+    yield* this.#moves.follow(steps.slice(at))
   }
 
   #drawOption(): Option | undefined {

@@ -3,7 +3,12 @@ import { type Ending, type Healed, isFairIn } from "../healing.ts"
 import type { Walk } from "./walk.ts"
 
 /** Like `heal`, from the current state of a walk. It ends at a step that violates a property. */
-export function healWalk<S extends object>(walk: Walk<S>, stepsMax: number, ending: Ending = {}): Healed<S> {
+export function healWalk<S extends object>(
+  walk: Walk<S>,
+  stepsMax: number,
+  ending: Ending = {},
+  onStep?: (step: number) => void,
+): Healed<S> {
   const isFair = isFairIn(ending)
   function possible(isNew: (step: number) => boolean, idle: number): readonly number[] {
     const steps: number[] = []
@@ -11,9 +16,10 @@ export function healWalk<S extends object>(walk: Walk<S>, stepsMax: number, endi
     return steps
   }
   function take(step: number): boolean {
-    const changes = walk.changes(step)
-    if (changes) walk.take(step)
-    return changes
+    if (!walk.changes(step)) return false
+    walk.take(step)
+    onStep?.(step)
+    return true
   }
   const { steps, end } = runSchedule({ possible, keyOf: (step) => step, take, isDone: () => walk.isBroken }, stepsMax)
   const settled = end === "settled" || [...walk.all(isFair)].length === 0

@@ -65,6 +65,14 @@ export class Moves<S extends object> {
     return steps.find((step) => sameData(this.walk.stepOf(step).choice, choice)) ?? steps[0]
   }
 
+  /** Takes steps like the given ones, as far as they are possible. */
+  *follow(steps: readonly Step[]): Steps {
+    for (const wanted of steps) {
+      const step = this.stepLike(wanted)
+      if (step !== undefined) yield step
+    }
+  }
+
   /** Of a few drawn steps, one that gets in the way of another, as the cut of a link does that a message is on. */
   stepAgainst(actions: readonly number[], others: readonly number[]): number {
     const { walk } = this

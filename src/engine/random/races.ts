@@ -1,3 +1,4 @@
+import type { Step } from "../model.ts"
 import type { NamedAction } from "./by-name.ts"
 import type { Chance } from "./chance.ts"
 import { drawKinds, type EventKind } from "./event-kinds.ts"
@@ -10,7 +11,7 @@ import type { Walk } from "./walk.ts"
  * some actions lag behind. So two candidates stand at once, and leaders are replaced several times before one of them commits.
  */
 export const races = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
-  new RaceRun(new Moves(walk, start), start).steps()
+  new RaceRun(new Moves(walk, start), start).steps(start.focus.prefix)
 
 /** What one run does more or less often than others. Most values are probabilities. */
 const drawHabits = ({ pick }: Chance) => ({
@@ -54,12 +55,13 @@ class RaceRun<S extends object> {
     this.#order = new RaceOrder(walk, chance)
   }
 
-  *steps(): Steps {
+  *steps(prefix: readonly Step[] = []): Steps {
     const [moves, protocol] = [this.#moves, this.#protocol]
     const { chance } = moves
     const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#habits
     const quick = chance.some(protocol, 1 - slowActions)
-    yield* this.#run(protocol, 0, haste)
+    yield* moves.follow(prefix)
+    if (prefix.length === 0 || chance.happens(0.5)) yield* this.#run(protocol, 0, haste)
     for (let left = events; left > 0; left -= 1) {
       const event = moves.load(load) ?? this.#event()
       if (event !== undefined) yield event

@@ -5,6 +5,7 @@ import type { RunRange, RunTally, Violation } from "../report.ts"
 import { plainWalks, walkChooserOf } from "./choose-walk.ts"
 import { drawRun } from "./draw-run.ts"
 import type { Focus } from "./event-kinds.ts"
+import type { RunPath } from "./path.ts"
 import { retrace } from "./retrace.ts"
 import { newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
@@ -16,6 +17,8 @@ export interface SampleOptions extends Pick<RunOptions, "strategy" | "depth">, R
   /** Whether many more runs of this model will follow, so that it pays to remember what its code does. */
   readonly isFrequent?: boolean
   readonly focus?: Focus
+  /** Receives each run with its states. */
+  readonly onRun?: ((path: RunPath<object>) => void) | undefined
 }
 
 /** Some runs up to the first violation, which is not shrunk. */
@@ -32,7 +35,7 @@ export const briefHealing = <S extends object>(model: Model<S>): number =>
 export function sample<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
-  { seed, from, to, shouldStop, isFrequent = false, focus = {}, ...options }: SampleOptions,
+  { seed, from, to, shouldStop, isFrequent = false, focus = {}, onRun, ...options }: SampleOptions,
 ): Sample {
   const brief = { ...options, healingStepsMax: briefHealing(model) }
   const setup = { ...newRunSetup(model, properties, brief, isFrequent ? walkChooserOf : plainWalks), focus }
@@ -41,7 +44,9 @@ export function sample<S extends object>(
   const seeds = newRunSeeds(seed)
   let number = from
   while (number < to && !counter.watch()) {
-    const drawn = drawRun(setup, seeds(number++), counter).violation
+    const path: RunPath<S> = { steps: [], states: [] }
+    const drawn = drawRun(setup, seeds(number++), counter, onRun && path).violation
+    onRun?.(path)
     const violation = drawn?.unsettledAfter === undefined ? drawn : retrace(model, properties, drawn)
     if (violation !== undefined) return { tally: counter.tally({ from, to: number }, violation.property), violation }
   }

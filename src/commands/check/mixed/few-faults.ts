@@ -2,7 +2,7 @@ import { type Chance, hashOf, weightOfBudget } from "../../../engine/index.ts"
 import type { System } from "../../../formats/spec/system.ts"
 import { type Subject, spendable } from "./subjects.ts"
 
-type Budgets = Readonly<Record<string, number>>
+export type Budgets = Readonly<Record<string, number>>
 
 /** Small sets of budgets to try, before it seems that fewer faults bring no other property. */
 const triesMax = 6

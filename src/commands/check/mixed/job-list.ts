@@ -1,4 +1,7 @@
-import type { Shard } from "../../../engine/index.ts"
+import { bitsOf, type Shard } from "../../../engine/index.ts"
+import { listChangedRules } from "./changed-rules.ts"
+import type { DifferingRun } from "./compare-rules.ts"
+import { drawGuidance, type Guidance } from "./guidance.ts"
 import { jobCount } from "./jobs.ts"
 import type { Plan } from "./plan.ts"
 
@@ -12,10 +15,12 @@ export interface JobList {
   needs(number: number): number
   /** `metIn` has the number of the job that first hit a bug. */
   correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
+  /** `kept` has the differing runs of each job, from the first on. Undefined where the search is not directed. */
+  guidanceIn(number: number, kept: readonly (readonly DifferingRun[])[]): Guidance | undefined
 }
 
-/** The first jobs learn which known bugs are frequent. Every shard does them, so that it fixes the same ones. */
-const openingJobs = 40
+/** The first jobs learn which known bugs are frequent, and where changed rules matter. Every shard does them, to learn the same. */
+export const openingJobs = 40
 
 /**
  * To hit a known bug costs as much as dozens of runs. So a job fixes those that the first three quarters of the jobs before it
@@ -29,7 +34,8 @@ export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, coun
   const stride = plan.isEndless ? count : 1
   const from = plan.isEndless ? index - 1 : Math.floor((jobs * (index - 1)) / count)
   const to = plan.isEndless ? jobs : Math.floor((jobs * index) / count)
-  const opening = ids.length === 0 ? 0 : Math.min(openingJobs, to)
+  const isDirected = listChangedRules(plan).length > 0 && plan.goal === undefined
+  const opening = ids.length === 0 && !isDirected ? 0 : Math.min(openingJobs, to)
   const next = from + stride * Math.ceil(Math.max(0, opening - from) / stride)
   const needs = (number: number): number => Math.min(opening, Math.floor((3 * number) / 4))
   return {
@@ -37,6 +43,8 @@ export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, coun
     numberAt: (position) => (position < opening ? position : next + (position - opening) * stride),
     isOwn: (number) => number >= from && (number - from) % stride === 0,
     needs,
+    guidanceIn: (number, kept) =>
+      isDirected ? drawGuidance(kept.slice(0, needs(number)), bitsOf(bitsOf(plan.seed, 3), number)) : undefined,
     correctedIn: (number, metIn) =>
       number >= 2 * openingJobs && number % 4 < 2 ? ids : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
   }

@@ -3,7 +3,7 @@ import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
 import { bitsOf, type Chance, chanceOf, type Focus, type Strategy } from "../../../engine/index.ts"
 import type { Corpus } from "./corpus.ts"
 import { alternativesAt, newSpecialBudgets } from "./draw-cluster.ts"
-import { fewerFaults } from "./few-faults.ts"
+import { type Budgets, fewerFaults } from "./few-faults.ts"
 import type { Plan } from "./plan.ts"
 import { budgetsIn, type Subjects, type Variation } from "./subjects.ts"
 import { type Cell, newSweep, type Sweep } from "./sweep.ts"
@@ -31,6 +31,19 @@ type Draw = (number: number, chance: Chance, corrected: readonly string[]) => Dr
 
 /** Draws after which a job takes the scenario's own cluster, because no alternatives fitted together. */
 const drawsMax = 20
+
+/** States in a run of events or races at most. Nearly all end sooner. */
+export const usualDepth = 400
+
+export const seededChance = (seed: number): Chance => chanceOf(new fc.Random(xorshift128plus(seed)))
+
+/** Raises most of the given budgets to the scenario's, and adds a few others. */
+export function drawMoreBudgets({ config }: Plan, budgets: Budgets, chance: Chance): Budgets {
+  const more = Object.entries(budgetsIn(config)).filter(([name, times]) =>
+    chance.happens(name in budgets ? 0.7 : times / 16),
+  )
+  return { ...budgets, ...Object.fromEntries(more) }
+}
 
 export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readonly<Record<PartName, Part>> {
   const specialBudgets = newSpecialBudgets(plan, subjects)
@@ -60,14 +73,10 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
     const names = corpus.names()
     const fitted = names.length === 0 ? undefined : corpus.fitted(chance.pick(names))
     if (fitted === undefined) return undefined
-    const allowed = budgetsIn(plan.config)
     const favoured = Object.keys(fitted.variation.budgets ?? {})
-    const more = Object.entries(allowed).filter(([name, times]) =>
-      chance.happens(favoured.includes(name) ? 0.7 : times / 16),
-    )
     const variation = {
       ...fitted.variation,
-      budgets: { ...fitted.variation.budgets, ...Object.fromEntries(more) },
+      budgets: drawMoreBudgets(plan, fitted.variation.budgets ?? {}, chance),
       corrected: plan.knownDefects.map(({ id }) => id),
     }
     return subjects(variation, true) === undefined
@@ -76,10 +85,10 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
   }
 
   const runsOf =
-    (draw: Draw, depth = 400): Part =>
+    (draw: Draw, depth = usualDepth): Part =>
     (number, runs, corrected) => {
       const seed = bitsOf(bitsOf(plan.seed, 1), number)
-      const chance = chanceOf(new fc.Random(xorshift128plus(~seed)))
+      const chance = seededChance(~seed)
       const drawn = draw(number, chance, corrected)
       return drawn === undefined ? [] : [{ ...drawn, runs, depth: plan.depth ?? depth, seed }]
     }

@@ -1,4 +1,5 @@
 import { isNotice, type Property, propertiesNamed } from "../../../engine/index.ts"
+import type { ChangedRule } from "../../../formats/spec/chosen.ts"
 import { asProperty } from "../../../formats/spec/goal.ts"
 import { guaranteedDespite } from "../../../formats/spec/known-defects.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
@@ -10,6 +11,8 @@ export interface PlanData
     Scenario,
     "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses" | "tracesMaySet"
   > {
+  /** The rule choices that differ from the release's. The search is directed at them, and at the replaced rules of its system. */
+  readonly chosenRules?: readonly ChangedRule[]
   /** A goal to look for, instead of a violated property. */
   readonly goal?: string | undefined
   /** The stored traces that the search does not use. All if it is absent. */

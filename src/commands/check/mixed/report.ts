@@ -10,6 +10,7 @@ import { randomReport } from "../../../engine/random/random-report.ts"
 import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
 import { invariant } from "../../../support/errors.ts"
 import { partAt } from "../../../support/validate.ts"
+import type { ChangedRuleReport } from "./changed-rules.ts"
 import { type Collected, statesSeenMax } from "./collect.ts"
 import { newCorpus } from "./corpus.ts"
 import type { Plan } from "./plan.ts"
@@ -73,6 +74,10 @@ export interface SearchReport extends RandomReport {
   /** Null where the search was too short for them, or the system has none. */
   readonly storedTraces?: StoredTraces | null
   readonly knownDefects: readonly MetDefect[]
+  /** The rules that differ from the release's, and how often each made a difference. */
+  readonly changedRules: readonly ChangedRuleReport[]
+  /** The runs that continued from such a difference, in addition to `runs`. */
+  readonly directedRuns: number
   /** Absent after a violation, and if the search was stopped. */
   readonly unused?: Unused
   /** `violation`, with the cluster in which it happens. */

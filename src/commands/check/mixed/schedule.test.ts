@@ -7,6 +7,7 @@ import { type NumberedFinding, nothing } from "./tally.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
 const plan = {
+  system: {},
   runs: 2_400,
   variations: [],
   isEndless: false,

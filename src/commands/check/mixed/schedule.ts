@@ -1,4 +1,5 @@
-import type { JobList } from "./job-list.ts"
+import type { DifferingRun } from "./compare-rules.ts"
+import { type JobList, openingJobs } from "./job-list.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
 /** Other threads that do jobs. The search never waits for them, and does a job itself if its result is late. */
@@ -22,6 +23,7 @@ export function* resultsOf(
 ): Iterable<JobResult> {
   const done = new Map<number, JobResult>()
   const metIn = new Map<string, number>()
+  const kept: (readonly DifferingRun[])[] = []
   let [begun, made] = [0, 0]
   let lastNumber = Number.POSITIVE_INFINITY
   const isWanted = (position: number): boolean => position < list.length && list.numberAt(position) <= lastNumber
@@ -29,7 +31,7 @@ export function* resultsOf(
 
   function orderAt(position: number): JobOrder {
     const number = list.numberAt(position)
-    return { number, corrected: list.correctedIn(number, metIn) }
+    return { number, corrected: list.correctedIn(number, metIn), guidance: list.guidanceIn(number, kept) }
   }
 
   function note(result: JobResult): void {
@@ -44,6 +46,7 @@ export function* resultsOf(
     for (let result = crew?.receive(); result !== undefined; result = crew?.receive()) note(result)
     for (let result = done.get(list.numberAt(made)); result && isWanted(made); result = done.get(list.numberAt(made))) {
       for (const id of Object.keys(result.tally.met)) if (!metIn.has(id)) metIn.set(id, result.number)
+      if (made < openingJobs) kept.push(result.kept ?? [])
       done.delete(result.number)
       made += 1
       if (list.isOwn(result.number)) yield result

@@ -3,6 +3,7 @@ import type { Property, Shard, Watch } from "../../../engine/index.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { Judging } from "./blame.ts"
+import { reportChangedRules } from "./changed-rules.ts"
 import { Collected } from "./collect.ts"
 import { jobListOf } from "./job-list.ts"
 import type { Plan } from "./plan.ts"
@@ -75,6 +76,7 @@ export function planOf(scenario: Scenario, options: SearchOptions): Plan {
   return {
     ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames, more },
     ...{ runs, seed, depth, isEndless, insistsOnGoals, tracesMaySet, withoutTraces },
+    chosenRules: scenario.chosen?.rules ?? [],
   }
 }
 
@@ -113,6 +115,8 @@ export function searchBy(
     sweep: sweepOf("faults"),
     quorumSweep: sweepOf("quorum"),
     shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
+    changedRules: reportChangedRules(plan, subjects, tally, () => shard !== undefined || shouldStop()),
+    directedRuns: tally.directedRuns ?? 0,
     storedTraces: storedTracesIn(plan, tally),
     knownDefects,
     ...(counterexample && { counterexample }),

@@ -17,8 +17,8 @@ export interface Variation {
   readonly budgets?: Readonly<Record<string, number>>
   /** The known bugs that are fixed. */
   readonly corrected: readonly string[]
-  /** The model has the originals of the rules that a user has replaced with functions. */
-  readonly originalRules?: true
+  /** The model has the originals of the rules that a user has replaced with functions: of all, or of these. */
+  readonly originalRules?: true | readonly string[]
 }
 
 /** A variation, built. */
@@ -42,18 +42,20 @@ const keptMax = 48
 
 export function newSubjects(plan: Plan): Subjects {
   const kept = new Map<string, Subject | undefined>()
-  const original: Plan = { ...plan, system: withoutRules(plan.system) }
   return (variation, isWatched = false) => {
     const settings = settingsIn(plan, variation)
     const key = JSON.stringify([settings.map(({ text }) => text), isWatched, variation.originalRules])
-    const subject = kept.has(key)
-      ? kept.get(key)
-      : build(variation.originalRules ? original : plan, settings, isWatched)
+    const subject = kept.has(key) ? kept.get(key) : build(withOriginalRules(plan, variation), settings, isWatched)
     kept.delete(key)
     kept.set(key, subject)
     if (kept.size > keptMax) kept.delete(kept.keys().next().value as string)
     return subject
   }
+}
+
+function withOriginalRules(plan: Plan, { originalRules }: Variation): Plan {
+  if (originalRules === undefined) return plan
+  return { ...plan, system: withoutRules(plan.system, originalRules === true ? undefined : originalRules) }
 }
 
 function build(plan: Plan, settings: Alternative, isWatched: boolean): Subject | undefined {

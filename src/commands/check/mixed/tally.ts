@@ -24,6 +24,10 @@ export interface SearchTally {
   readonly cells: readonly SearchedCell[]
   /** What was done with each stored trace. */
   readonly traces?: Readonly<Record<string, "replayed" | "skipped">> | undefined
+  /** By changed rule that had an effect: the runs that showed it. */
+  readonly differingRuns?: Readonly<Record<string, number>>
+  /** The runs that continued from a difference. They are not among `runs`. */
+  readonly directedRuns?: number
   /** The first finding of each known bug. */
   readonly met: Readonly<Record<string, NumberedFinding>>
   /** The first finding of no known bug. */
@@ -67,6 +71,8 @@ export function sum(a: SearchTally, b: SearchTally): SearchTally {
     clusters: joined(a.clusters, b.clusters, plus),
     cells: b.cells.length === 0 ? a.cells : [...a.cells, ...b.cells],
     traces: b.traces === undefined ? a.traces : { ...a.traces, ...b.traces },
+    differingRuns: joined(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
+    directedRuns: (a.directedRuns ?? 0) + (b.directedRuns ?? 0),
     met: joined(a.met, b.met, earlier),
     broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
   }

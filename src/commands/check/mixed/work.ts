@@ -1,10 +1,15 @@
-import { sample, type Violation } from "../../../engine/index.ts"
+import { bitsOf, sample, type Violation } from "../../../engine/index.ts"
+import type { RunPath } from "../../../engine/random/path.ts"
 import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
 import { invariant } from "../../../support/errors.ts"
 import { blame, type Judging } from "./blame.ts"
+import { listChangedRules } from "./changed-rules.ts"
+import { type DifferingRun, RuleComparison } from "./compare-rules.ts"
 import type { FittedTrace } from "./corpus.ts"
+import { drawDirectedRuns } from "./directed-runs.ts"
+import { allotRuns, type Guidance } from "./guidance.ts"
 import { type Jobs, newJobs } from "./jobs.ts"
-import type { Runs } from "./parts.ts"
+import { type Runs, seededChance } from "./parts.ts"
 import type { Plan } from "./plan.ts"
 import { allows, replayStored, suspectsFor } from "./replay-stored.ts"
 import { searchCell } from "./search-cell.ts"
@@ -16,6 +21,8 @@ import { nothing, type SearchTally, sum, tallyOfRuns } from "./tally.ts"
 export interface JobOrder {
   readonly number: number
   readonly corrected: readonly string[]
+  /** Without it, the job makes no directed runs. */
+  readonly guidance?: Guidance | undefined
 }
 
 export interface JobResult {
@@ -23,6 +30,8 @@ export interface JobResult {
   readonly tally: SearchTally
   /** Hashes of the states that its runs reached. Null stands for too many. */
   readonly states: readonly (BigUint64Array | null)[]
+  /** Runs in which a changed rule made a difference, for later jobs to continue. */
+  readonly kept?: readonly DifferingRun[]
 }
 
 /** A job, or its part up to a violation. */
@@ -48,42 +57,57 @@ export function newWorker(
     return subject
   }
 
-  function makeRuns(job: Runs, from: number): Attempt {
+  function makeRuns(job: Runs, from: number, comparison?: RuleComparison): Attempt {
     const { variation, strategy, depth, seed, runs: to, focus = {} } = job
     const subject = subjectOf(job)
     const isFrequent = plan.variations.length === 0 && variation.budgets === undefined
-    const options = { strategy, depth, seed, from, to, shouldStop, isFrequent, focus }
+    const isDirected = focus.prefix !== undefined
+    const onRun = comparison && !isDirected ? (path: RunPath<object>) => comparison.addRun(variation, path) : undefined
+    const options = { strategy, depth, seed, from, to, shouldStop, isFrequent, focus, onRun }
     const { tally, violation } = sample(subject.model, subject.properties, options)
+    const counts = tallyOfRuns(subject, variation, tally)
+    if (isDirected) {
+      // Their repeated prefixes would distort the coverage.
+      const homes = violation === undefined ? {} : { [violation.property]: variation }
+      return { tally: { ...nothing, homes, spent: counts.spent, directedRuns: counts.runs }, violation }
+    }
     const salt = saltOf(variation.drawn)
     const states = tally.states?.map((hash) => hash ^ salt)
-    return { tally: tallyOfRuns(subject, variation, tally), states, violation }
+    return { tally: counts, states, violation }
   }
 
-  function sweepCell(cell: Cell): Attempt {
+  function sweepCell(cell: Cell, comparison?: RuleComparison): Attempt {
     const { searched, violation } = searchCell(subjectOf(cell), cell, shouldStop)
+    if (violation !== undefined) comparison?.addTrace(cell.variation, violation.steps)
     return { tally: { ...nothing, cells: searched === undefined ? [] : [searched] }, violation }
   }
 
-  function replay({ trace, variation }: FittedTrace): Attempt {
+  function replay({ trace, variation }: FittedTrace, comparison?: RuleComparison): Attempt {
     if (shouldStop()) return { tally: nothing }
     const subject = subjects(variation)
     if (subject === undefined || !allows(subject, trace)) return skip(trace.name)
+    comparison?.addTrace(variation, trace.steps)
     const violation = replayStored(subject, trace)
     const homes = violation === undefined ? {} : { [violation.property]: variation }
     const tally: SearchTally = { ...nothing, homes, traces: { [trace.name]: "replayed" } }
     return { tally, violation, suspects: violation && suspectsFor(plan, trace, subject.config) }
   }
 
-  const attempt = (task: Runs | Cell | FittedTrace, runsMade: number): Attempt =>
-    "trace" in task ? replay(task) : "runs" in task ? makeRuns(task, runsMade) : sweepCell(task)
+  const attempt = (task: Runs | Cell | FittedTrace, runsMade: number, comparison?: RuleComparison): Attempt =>
+    "trace" in task
+      ? replay(task, comparison)
+      : "runs" in task
+        ? makeRuns(task, runsMade, comparison)
+        : sweepCell(task, comparison)
 
-  return ({ number, corrected }) => {
+  return ({ number, corrected, guidance }) => {
+    const comparison = listChangedRules(plan).length > 0 ? new RuleComparison(plan, subjects) : undefined
     let tally = nothing
     const states: BigUint64Array[] = []
 
-    function finish(task: Runs | Cell | FittedTrace): void {
+    function finish(task: Runs | Cell | FittedTrace, runsMade = 0): void {
       const { variation } = task
-      const { violation, suspects: knownDefects = judging.knownDefects, ...made } = attempt(task, tally.runs)
+      const { violation, suspects: knownDefects = judging.knownDefects, ...made } = attempt(task, runsMade, comparison)
       tally = sum(tally, made.tally)
       if (made.states !== undefined) states.push(made.states)
       if (violation === undefined) return
@@ -91,7 +115,10 @@ export function newWorker(
       const found = { ...finding, job: number, ...("trace" in task && { trace: task.trace.name }) }
       tally = sum(tally, { ...nothing, ...(defect === undefined ? { broken: found } : { met: { [defect]: found } }) })
       if (defect !== undefined)
-        finish({ ...task, variation: { ...variation, corrected: [...variation.corrected, defect] } })
+        finish(
+          { ...task, variation: { ...variation, corrected: [...variation.corrected, defect] } },
+          runsMade + (made.tally.directedRuns ?? made.tally.runs),
+        )
     }
 
     for (const task of tasksOf(number, corrected)) {
@@ -99,7 +126,16 @@ export function newWorker(
       else finish(task)
       if (tally.broken !== null) break
     }
-    return { number, tally, states }
+    if (comparison === undefined) return { number, tally, states }
+    const kept = comparison.keptRuns()
+    const chance = seededChance(bitsOf(bitsOf(plan.seed, 4), number))
+    const allotments = guidance === undefined || tally.broken !== null ? [] : allotRuns(guidance, kept, tally.runs)
+    for (const allotment of allotments)
+      for (const task of drawDirectedRuns(plan, subjects, allotment, corrected, chance)) {
+        if (tally.broken !== null || shouldStop()) break
+        finish(task)
+      }
+    return { number, tally: { ...tally, differingRuns: comparison.countRuns() }, states, kept }
   }
 }
 

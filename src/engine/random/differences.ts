@@ -1,0 +1,69 @@
+import { QuorateError } from "../../support/errors.ts"
+import { isObject, sameData } from "../data.ts"
+import type { Model, Step } from "../model.ts"
+import { enabledOf, findStep, initialState, isEnabled } from "../walk.ts"
+import { type RunPath, tryStep } from "./path.ts"
+
+/** A point of a run at which a changed model and its original disagree. */
+export interface Difference {
+  /** The action, and the fields that differ after it. Differences with the same signature are alike. */
+  readonly signature: string
+  /** The number of steps after which it shows. */
+  readonly length: number
+}
+
+/** All guards together cost as much as many steps, so a long run compares them only in so many states. */
+const guardComparisons = 3
+
+/** Yields the differences along a run of `changed`: another start, another successor, or a step that only one model enables. */
+export function* findDifferences<S extends object>(
+  changed: Model<S>,
+  original: Model<S>,
+  { steps, states }: RunPath<S>,
+): Generator<Difference, undefined> {
+  if (!sameData(states[0], initialState(original))) yield { signature: "start", length: 0 }
+  const stride = Math.ceil(states.length / guardComparisons)
+  for (const [length, state] of states.entries()) {
+    const step = steps[length - 1]
+    const signature = step && compareStep(original, states[length - 1] as S, step, state)
+    if (signature !== undefined) yield { signature, length }
+    if ((steps.length - length) % stride !== 0) continue
+    for (const disabled of compareGuards(changed, original, state)) yield { signature: disabled, length }
+  }
+}
+
+/** The signature of a step that the original rejects, or that leads to another state there. */
+export function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
+  const expected = unlessForeign(() => tryStep(original, before, step))
+  if (expected === undefined) return `${step.action} is enabled`
+  if (sameData(expected, after)) return undefined
+  return `${step.action} changes ${[...new Set(differingFields(expected, after, ""))].sort().join()}`
+}
+
+/** The signatures of the steps that only the original enables. */
+export function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, state: S): readonly string[] {
+  const expected = unlessForeign(() => enabledOf(original.actions, state)) ?? []
+  return expected.flatMap((step) => {
+    const own = findStep(changed, state, step)
+    return own !== undefined && isEnabled(state, own) ? [] : [`${step.action} is disabled`]
+  })
+}
+
+/** The original may fail in a state that it could never reach. That is no bug of the model. */
+function unlessForeign<T>(compute: () => T): T | undefined {
+  try {
+    return compute()
+  } catch (error) {
+    if (error instanceof QuorateError) return undefined
+    throw error
+  }
+}
+
+/** The innermost fields that differ. Keys with a digit name a server or a partition, and count as their parent. */
+function differingFields(a: unknown, b: unknown, field: string): readonly string[] {
+  if (sameData(a, b)) return []
+  if (!isObject(a) || !isObject(b) || Array.isArray(a)) return [field]
+  return Object.keys({ ...a, ...b }).flatMap((key) =>
+    differingFields(Reflect.get(a, key), Reflect.get(b, key), /\d/.test(key) ? field : key),
+  )
+}

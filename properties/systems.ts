@@ -37,6 +37,7 @@ import { kip966Properties } from "./published/kip-966/index.ts"
 import { kraftProperties } from "./published/kraft/index.ts"
 import { publishedTxnProperties } from "./published/transactions/index.ts"
 import { zabProperties } from "./published/zab/index.ts"
+import { brokerRules } from "./replaceable-rules.ts"
 import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
@@ -63,6 +64,7 @@ export const systems: readonly System[] = [
     knownSettings: [...settingsWithZooKeeper, ...settingsBeforeKip890, ...zooKeeperSettings("zookeeper.servers")],
     newerFeatures,
     model: cluster,
+    replaceableRules: brokerRules,
     assumes: javaClients,
     revision: () => 8,
     notes: notesOnTiming,
@@ -99,6 +101,7 @@ export const systems: readonly System[] = [
     newerFeatures,
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
+    replaceableRules: brokerRules,
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
     revision: () => 8,

@@ -1,6 +1,6 @@
 import { always } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
-import { maximalIsr } from "../../src/model/broker/replica/acknowledgements.ts"
+import { maximalIsr } from "../../src/model/broker/replica/leader-input.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { copyOf, storedPartitions } from "../kafka/stored-partitions.ts"
 

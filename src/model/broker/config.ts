@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { choice } from "../choice.ts"
+import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"
 import { fixedInKraft } from "./behaviour/fixed-in-kraft.ts"
 import { sharedChoices } from "./behaviour/index.ts"
@@ -86,6 +87,7 @@ export interface Kafka<B extends Behaviour = Behaviour> {
   /** Whether a leader can send consumers to a fenced follower. Only KRaft keeps the address of such a broker. */
   readonly namesFencedFollowers: () => boolean
   readonly behaviour: B
+  readonly replacedRules: Rules
   /** The ids of all brokers, including spare ones. */
   readonly brokers: readonly BrokerId[]
   /** The brokers that exist at the start. */
@@ -131,7 +133,8 @@ export function kafkaFrom<B extends Behaviour>(
     sendsTopicIds = false,
     namesFencedFollowers = () => false,
     transactions = null,
-  }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers" | "transactions">> = {},
+    replacedRules = {},
+  }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers" | "transactions" | "replacedRules">> = {},
 ): Kafka<B> {
   const topicConfigs = { ...config.topics, ...transactions?.internalTopics }
   const [topics, userTopics] = [Object.keys(topicConfigs).sort(), Object.keys(config.topics).sort()]
@@ -144,6 +147,7 @@ export function kafkaFrom<B extends Behaviour>(
     sendsTopicIds,
     namesFencedFollowers,
     behaviour: config,
+    replacedRules,
     brokers: upTo(config.brokers + config.spareBrokers),
     initialBrokers: upTo(config.brokers),
     clients: upTo(config.clients),

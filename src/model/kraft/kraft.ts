@@ -1,4 +1,5 @@
 import { type Kafka, kafkaFrom, withFixedChoices } from "../broker/index.ts"
+import type { Rules as ReplacedRules } from "../rules.ts"
 import { transactionSupport } from "../transactions/replicated/support.ts"
 import { isrInMetadataLog } from "./brokers/isr-in-metadata-log.ts"
 import type { KraftClusterConfig } from "./config.ts"
@@ -13,7 +14,7 @@ export interface Kraft {
   isActive(state: Pick<KraftCluster, "controller">): boolean
 }
 
-export function kraftFrom(config: KraftClusterConfig): Kraft {
+export function kraftFrom(config: KraftClusterConfig, replacedRules: ReplacedRules = {}): Kraft {
   const brokerEpochInAlterPartition = config.kraft.isrMemberEpochs === "compared" ? "compared" : "notSent"
   const behaviour = { ...withFixedChoices(config.kafka), brokerEpochInAlterPartition } as const
   return {
@@ -21,8 +22,9 @@ export function kraftFrom(config: KraftClusterConfig): Kraft {
       sendsTopicIds: true,
       namesFencedFollowers: () => config.kraft.fencedFollower === "named",
       transactions: transactionSupport(config),
+      replacedRules,
     }),
-    rules: { ...config.kraft, uncleanElection: config.kafka.uncleanElection },
+    rules: { ...config.kraft, uncleanElection: config.kafka.uncleanElection, replaced: replacedRules },
     isActive: config.kraft.grain === "log" ? () => true : ({ controller }) => controller.isActive === true,
   }
 }

@@ -19,6 +19,7 @@ import { type PromptGroup, promptFrom } from "../network/prompt-groups.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends, linkName } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
+import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
 import {
   beforeInput,
@@ -77,20 +78,20 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
 }
 
 /** Null unless the configuration has transactions. */
-export const kraftTransactions = (config: KraftClusterConfig): Transactions | null =>
+export const kraftTransactions = (config: KraftClusterConfig, rules: Rules = {}): Transactions | null =>
   config.transactions === undefined
     ? null
     : replicatedTransactions(
-        kraftFrom(config).kafka,
+        kraftFrom(config, rules).kafka,
         config.transactions,
         config.budgets,
         metadataInLog,
-        () => kraftCluster(config).initial,
+        () => kraftCluster(config, rules).initial,
       )
 
 /** The model `kraft`: brokers, their clients, and the controllers that keep the metadata in a log of their own. */
-export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
-  const kraft = kraftFrom(config)
+export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Model<KraftCluster> {
+  const kraft = kraftFrom(config, rules)
   const { kafka } = kraft
   const voters = controllersOf(config)
   const links = [...linksOf(kafka), ...controllerLinks(voters)].map(ends)
@@ -114,7 +115,7 @@ export function kraftCluster(config: KraftClusterConfig): Model<KraftCluster> {
     symmetry: { none: noSymmetry },
     story: kraftStory(voters.length > 0),
   }
-  const cold = withTransactions(plain, kafka, kraftTransactions(config))
+  const cold = withTransactions(plain, kafka, kraftTransactions(config, rules))
   const prompt = promptFrom(
     [...config.prompt.flatMap((kind) => promptActions[kind]), ...promptDiskReports(config)],
     cold,

@@ -32,6 +32,8 @@ export interface Logs {
   isGone?(state: View, broker: BrokerId, partition: PartitionName): boolean
   /** For properties: whether the leader from the start of the run still leads, with the same leader epoch and broker epoch. */
   hasKeptLeader?(state: View, partition: PartitionName): boolean
+  /** Present if a user's rule decides whether a leader acknowledges a write. */
+  acknowledges?(state: View, broker: BrokerId, partition: PartitionName, offset: number): boolean
   /** Whether two brokers can exchange a request and its response. */
   connects(state: View, from: BrokerId, to: BrokerId): boolean
 }
@@ -44,7 +46,8 @@ export const isCommitted = (
   partition: PartitionName,
   offset: number,
 ): boolean =>
-  (logs.leader(state, broker, partition)?.highWatermark ?? 0) > offset && logs.takesWrites(state, broker, partition)
+  logs.acknowledges?.(state, broker, partition, offset) ??
+  ((logs.leader(state, broker, partition)?.highWatermark ?? 0) > offset && logs.takesWrites(state, broker, partition))
 
 /** Why a broker takes no write with acks=all. Null if it does. */
 export function obstacleToWrite(

@@ -15,6 +15,7 @@ import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
+import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { beforeInput, replicatedTransactions, withTransactions } from "../transactions/replicated/model.ts"
 import { transactionSupport } from "../transactions/replicated/support.ts"
@@ -51,24 +52,24 @@ const noSymmetry =
 
 const components: Components<ClusterState> = { ...zooKeeperComponents, ...kafkaComponents }
 
-const kafkaOf = (config: ClusterConfig): ZkKafka =>
-  kafkaFrom(config.kafka, isrInZooKeeper, { transactions: transactionSupport(config) })
+const kafkaOf = (config: ClusterConfig, replacedRules: Rules): ZkKafka =>
+  kafkaFrom(config.kafka, isrInZooKeeper, { transactions: transactionSupport(config), replacedRules })
 
 /** Null unless the configuration has transactions. */
-export const clusterTransactions = (config: ClusterConfig): Transactions | null =>
+export const clusterTransactions = (config: ClusterConfig, rules: Rules = {}): Transactions | null =>
   config.transactions === undefined
     ? null
     : replicatedTransactions<ClusterState>(
-        kafkaOf(config),
+        kafkaOf(config, rules),
         config.transactions,
         config.budgets,
         metadataInZooKeeper,
-        () => cluster(config).initial,
+        () => cluster(config, rules).initial,
       )
 
 /** The model `cluster`: brokers, their controller, clients, and the ZooKeeper ensemble. */
-export function cluster(config: ClusterConfig): Model<ClusterState> {
-  const kafka = kafkaOf(config)
+export function cluster(config: ClusterConfig, rules: Rules = {}): Model<ClusterState> {
+  const kafka = kafkaOf(config, rules)
   const actions = actionsOf(config, kafka)
   const plain: Model<ClusterState> = {
     name: "cluster",
@@ -78,7 +79,7 @@ export function cluster(config: ClusterConfig): Model<ClusterState> {
     symmetry: { none: noSymmetry },
     story: clusterStory,
   }
-  const cold = withTransactions(plain, kafka, clusterTransactions(config))
+  const cold = withTransactions(plain, kafka, clusterTransactions(config, rules))
   const prompt = promptOf(config, cold)
   const initial = startState(config.start, beforeInput(cold), startBroker, forgetClient)
   return withTiming({ ...cold, initial }, prompt, config.late)

@@ -1,51 +1,44 @@
 import type { Draft } from "immer"
+import { applyRule } from "../../apply-rule.ts"
 import { send } from "../../network/channels.ts"
-import { type Kafka, topicConfig } from "../config.ts"
+import type { AcknowledgeInput } from "../../rule-inputs.ts"
+import type { AcknowledgeResult } from "../../rules.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import type { ProduceError } from "../messages.ts"
-import { brokerProcess, replicaName, topicOf } from "../names.ts"
-import type { BrokerId, DataPlane, Leadership, PartitionName, Replica, WaitingProduce } from "../state.ts"
+import { brokerProcess, replicaName } from "../names.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica, WaitingProduce } from "../state.ts"
 import { afterLoss } from "./after-loss.ts"
-import { ignoresMinInsyncReplicas, requiresMoreThanExist } from "./leader.variants.ts"
+import { ignoresMinInsyncReplicas } from "./leader.variants.ts"
+import { hasMinIsr, leaderInput, maximalIsr } from "./leader-input.ts"
 
 /**
- * Responds to the produce requests with acks=all whose records the high watermark has passed. They succeed only if the ISR
- * still has enough members (Partition.checkEnoughReplicasReachOffset).
+ * A produce request with acks=all waits until the high watermark has passed its record. It succeeds only if the ISR still has
+ * enough members (Partition.checkEnoughReplicasReachOffset).
  */
+function decideResponse(behaviour: Behaviour, input: AcknowledgeInput): AcknowledgeResult {
+  const { offset, highWatermark, isr, minInsyncReplicas } = input
+  if (offset >= highWatermark || !hasMinIsr(behaviour, isr, () => minInsyncReplicas)) return "wait"
+  return ignoresMinInsyncReplicas(behaviour) || input.maximalIsr.length >= minInsyncReplicas ? "acknowledge" : "reject"
+}
+
+/** Responds to the produce requests with acks=all that need not wait any longer. */
 export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+  const { behaviour, replacedRules } = kafka
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership) return
-  const reached = leadership.waiting.filter(({ offset }) => offset < replica.highWatermark)
-  if (reached.length === 0) return
-  leadership.waiting = leadership.waiting.filter(({ offset }) => offset >= replica.highWatermark)
-  const required = requiredReplicas(kafka, draft, broker, partition)
-  const isEnough = ignoresMinInsyncReplicas(kafka.behaviour) || maximalIsr(leadership).length >= required
-  for (const produce of reached) {
-    answer(draft, broker, partition, produce, isEnough ? null : "NOT_ENOUGH_REPLICAS_AFTER_APPEND")
-    if (isEnough && !kafka.isOpen) recordAcknowledgement(draft, partition, replica, produce, required)
+  if (!leadership.waiting.some(({ offset }) => replacedRules.acknowledge || offset < replica.highWatermark)) return
+  const known = leaderInput(kafka, draft, broker, partition)
+  const waiting: WaitingProduce[] = []
+  for (const produce of leadership.waiting) {
+    const input = { offset: produce.offset, ...known }
+    const result = applyRule(replacedRules, "acknowledge", input, (given) => decideResponse(behaviour, given))
+    if (result === "wait") waiting.push(produce)
+    else answer(draft, broker, partition, produce, result === "reject" ? "NOT_ENOUGH_REPLICAS_AFTER_APPEND" : null)
+    if (result === "acknowledge" && !kafka.isOpen)
+      recordAcknowledgement(draft, partition, replica, produce, known.minInsyncReplicas)
   }
-}
-
-/** The stored ISR together with a pending change: every broker that may be in the ISR by now (PartitionState.maximalIsr). */
-export const maximalIsr = ({ isr, pending }: Pick<Leadership, "isr" | "pending">): readonly BrokerId[] =>
-  pending === null ? isr : [...isr, ...pending.isr.filter((broker) => !isr.includes(broker))]
-
-/**
- * The number of in-sync replicas that acks=all requires, by the topic configuration and the replicas that this broker knows
- * (Partition.effectiveMinIsr).
- */
-export function requiredReplicas(
-  kafka: Kafka,
-  state: Pick<DataPlane, "brokers" | "replicas">,
-  broker: BrokerId,
-  partition: PartitionName,
-): number {
-  const topic = topicOf(partition)
-  const known = state.brokers[broker]
-  const minInsyncReplicas =
-    known?.logSettings?.[partition] ?? known?.minInsyncReplicas[topic] ?? topicConfig(kafka, topic).minInsyncReplicas
-  const replicas = state.replicas[replicaName(broker, partition)]?.replicas.length ?? 0
-  return minInsyncReplicas > replicas && !requiresMoreThanExist(kafka.behaviour) ? replicas : minInsyncReplicas
+  if (waiting.length < leadership.waiting.length) leadership.waiting = waiting
 }
 
 /** Refuses the produce requests that wait at a replica when it stops being the leader. */

@@ -7,9 +7,9 @@ import type { Acknowledged } from "../history.ts"
 import type { Acks, ClientMessage, ProduceError } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Entry, PartitionName, Replica, WaitingProduce } from "../state.ts"
-import { requiredReplicas } from "./acknowledgements.ts"
 import { advance } from "./high-watermark.ts"
 import { ignoresMinInsyncReplicas, refusesDuplicates } from "./leader.variants.ts"
+import { requiredReplicas } from "./leader-input.ts"
 import { append, logEnd } from "./log.ts"
 
 /**

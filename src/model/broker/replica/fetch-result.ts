@@ -1,8 +1,7 @@
 import type { Draft } from "immer"
 import { original } from "../../../engine/draft/index.ts"
-import type { Behaviour } from "../config.ts"
-import { truncationPoint } from "../decisions/leader-epochs.ts"
-import type { EpochEnd, FetchError, FetchMessage } from "../messages.ts"
+import type { Behaviour, Kafka } from "../config.ts"
+import type { FetchError, FetchMessage } from "../messages.ts"
 import type { Replica } from "../state.ts"
 import {
   appliesOutdatedResponses,
@@ -10,10 +9,9 @@ import {
   postponeTruncation,
   refusesSequence,
   takenForEmptyResponse,
-  trustsEpochEnd,
 } from "./fetch-result.variants.ts"
-import { neverTruncates } from "./follower.variants.ts"
-import { append, epochEnd, logEnd, setHighWatermark, startLogAt, truncate } from "./log.ts"
+import { append, setHighWatermark, startLogAt } from "./log.ts"
+import { type FollowerId, truncateFollower } from "./truncation.ts"
 
 type FetchResponse = Extract<FetchMessage, { kind: "FetchResponse" }>
 type Fetched = Extract<FetchResponse["result"], { entry: unknown }>
@@ -24,10 +22,12 @@ type Fetched = Extract<FetchResponse["result"], { entry: unknown }>
  * (AbstractFetcherThread.processFetchRequest).
  */
 export function applyFetchResult(
-  behaviour: Behaviour,
+  kafka: Kafka,
   replica: Draft<Replica>,
+  id: FollowerId,
   { leaderEpoch, result }: Pick<FetchResponse, "leaderEpoch" | "result">,
 ): boolean {
+  const { behaviour } = kafka
   const isOutdated = leaderEpoch !== null && leaderEpoch !== replica.leaderEpoch
   if (!replica.fetcher || (isOutdated && !appliesOutdatedResponses(behaviour))) return false
   replica.fetcher.awaiting = false
@@ -36,7 +36,7 @@ export function applyFetchResult(
   const empty = takenForEmptyResponse(result)
   if (empty !== null) return applyRecord(behaviour, replica, empty)
   if (postponesTruncation(behaviour)) return postponeTruncation(behaviour, replica, result)
-  truncateByEpochEnd(behaviour, replica, result.diverging)
+  truncateFollower(kafka, replica, id, { reason: "epochEnd", leaderEpochEnd: result.diverging })
   return true
 }
 
@@ -71,25 +71,4 @@ function applyError({ fetcher }: Draft<Replica>, error: FetchError, isOutdated: 
   if (error === "FENCED_LEADER_EPOCH" && !isOutdated) fetcher.state = "fenced"
   if (error === "OFFSET_OUT_OF_RANGE") fetcher.state = "outOfRange"
   return error === "OFFSET_OUT_OF_RANGE"
-}
-
-/**
- * Truncates a follower to where its log starts to differ from the leader's, given where an epoch ends at the leader. If
- * the leader does not know the epoch, the follower truncates to its high watermark. Returns whether the follower can
- * fetch now; if not, it must first ask about an earlier epoch.
- */
-export function truncateByEpochEnd(behaviour: Behaviour, replica: Draft<Replica>, end: EpochEnd | null): boolean {
-  if (neverTruncates(behaviour)) return true
-  if (end === null) {
-    truncate(behaviour, replica, replica.highWatermark)
-    return true
-  }
-  if (trustsEpochEnd(behaviour)) {
-    truncate(behaviour, replica, end.endOffset)
-    return true
-  }
-  const own = { end: epochEnd(behaviour, replica, end.epoch), logEnd: logEnd(replica) }
-  const { offset, complete } = truncationPoint(own, end)
-  truncate(behaviour, replica, offset)
-  return complete
 }

@@ -6,17 +6,16 @@ import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../state.ts"
 import { refuseWaiting } from "./acknowledgements.ts"
 import {
-  alwaysTruncatesToHighWatermark,
   asksForEpochEndFirst,
   isThreadDead,
   keepsFetcher,
   type LeaderAndEpoch,
-  neverTruncates,
   omitsBrokerEpochs,
   omitsLastEpoch,
   omitsLeaderEpoch,
 } from "./follower.variants.ts"
-import { logEnd, truncate } from "./log.ts"
+import { logEnd } from "./log.ts"
+import { truncateFollower } from "./truncation.ts"
 
 /**
  * Makes a replica a follower in a new leader epoch: it gives up leadership and fetches from its log end. The leader's
@@ -35,8 +34,7 @@ export function becomeFollower(
   if (!replica || keepsFetcher(behaviour, before, next)) return
   refuseWaiting(draft, broker, next.partition)
   replica.leadership = null
-  if (alwaysTruncatesToHighWatermark(behaviour) || (replica.epochs.length === 0 && !neverTruncates(behaviour)))
-    truncate(behaviour, replica, replica.highWatermark)
+  truncateFollower(kafka, replica, { follower: broker, partition: next.partition }, { reason: "newLeaderEpoch" })
   if (isThreadDead(kafka, draft, broker, { ...next, formerLeader: before.leader })) {
     replica.fetcher = { state: "failed", awaiting: false }
     return

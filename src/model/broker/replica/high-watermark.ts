@@ -1,39 +1,56 @@
 import type { Draft } from "immer"
-import type { Kafka } from "../config.ts"
+import { applyRule } from "../../apply-rule.ts"
+import type { HighWatermarkInput } from "../../rule-inputs.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import { advancedHighWatermark } from "../decisions/high-watermark.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName } from "../state.ts"
-import { answerWaiting, maximalIsr, requiredReplicas } from "./acknowledgements.ts"
-import { advancesBelowMinIsr, ignoresPendingMembers, letsHighWatermarkFall } from "./leader.variants.ts"
+import { answerWaiting } from "./acknowledgements.ts"
+import { ignoresPendingMembers, letsHighWatermarkFall } from "./leader.variants.ts"
+import { hasMinIsr, leaderInput, maximalIsr, requiredReplicas } from "./leader-input.ts"
 import { logEnd } from "./log.ts"
 
+type Positions = Pick<HighWatermarkInput, "isr" | "maximalIsr" | "highWatermark" | "logEndOffset" | "logEndOffsets">
+
 /**
- * A leader raises its high watermark to the smallest log end in the ISR, and responds to the produce requests that waited for
- * it. Brokers that a pending change adds count as members. A member that is no replica any more, as at the end of a
- * reassignment, does not (Partition.maybeIncrementLeaderHW).
+ * A leader raises its high watermark to the smallest log end in the ISR. Brokers that a pending change adds count as members. A
+ * member that is no replica any more, as at the end of a reassignment, does not (Partition.maybeIncrementLeaderHW).
  */
+function nextHighWatermark(behaviour: Behaviour, known: Positions, minInsyncReplicas: () => number): number {
+  const { isr, highWatermark, logEndOffset, logEndOffsets } = known
+  const members = ignoresPendingMembers(behaviour) ? isr : known.maximalIsr
+  const least = letsHighWatermarkFall(behaviour) ? 0 : highWatermark
+  const ends = members.map((member) => logEndOffsets[member])
+  const next = advancedHighWatermark(least, logEndOffset, ends)
+  return next !== highWatermark && hasMinIsr(behaviour, isr, minInsyncReplicas) ? next : highWatermark
+}
+
+/** A leader updates its high watermark, and responds to the produce requests that waited for it. */
 export function advance(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership) return
-  const isr = ignoresPendingMembers(kafka.behaviour) ? leadership.isr : maximalIsr(leadership)
-  const least = letsHighWatermarkFall(kafka.behaviour) ? 0 : replica.highWatermark
-  const next = advancedHighWatermark(
-    least,
-    logEnd(replica),
-    isr.map((member) => leadership.followers[member]),
-  )
-  const hasNews = next !== replica.highWatermark || leadership.waiting.some(({ offset }) => offset < next)
-  if (!hasNews || !mayAdvance(kafka, draft, broker, partition, leadership)) return
-  replica.highWatermark = next
+  const { behaviour, replacedRules } = kafka
+  const positions: Positions = {
+    isr: leadership.isr,
+    maximalIsr: maximalIsr(leadership),
+    highWatermark: replica.highWatermark,
+    logEndOffset: logEnd(replica),
+    logEndOffsets: leadership.followers,
+  }
+  const original = (input: HighWatermarkInput) => nextHighWatermark(behaviour, input, () => input.minInsyncReplicas)
+  const next = replacedRules.highWatermark
+    ? applyRule(replacedRules, "highWatermark", leaderInput(kafka, draft, broker, partition), original)
+    : nextHighWatermark(behaviour, positions, () => requiredReplicas(kafka, draft, broker, partition))
+  if (next !== positions.highWatermark) replica.highWatermark = next
   answerWaiting(kafka, draft, broker, partition)
 }
 
-/** The high watermark stays while the stored ISR is smaller than min.insync.replicas (Partition.isUnderMinIsr). */
+/** Whether the ISR is large enough for the high watermark to advance. If not, waiting requests can time out. */
 export const mayAdvance = (
   kafka: Kafka,
   state: Pick<DataPlane, "brokers" | "replicas">,
   broker: BrokerId,
   partition: PartitionName,
   { isr }: Leadership,
-): boolean => advancesBelowMinIsr(kafka.behaviour) || isr.length >= requiredReplicas(kafka, state, broker, partition)
+): boolean => hasMinIsr(kafka.behaviour, isr, () => requiredReplicas(kafka, state, broker, partition))

@@ -1,6 +1,8 @@
 import type { Draft } from "immer"
+import { applyRule } from "../../apply-rule.ts"
+import type { JoinIsrInput } from "../../rule-inputs.ts"
 import type { ReplicaPair } from "../actions/participants.ts"
-import type { Kafka } from "../config.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import type { AlterPartitionError, ControllerMessage, IsrChange } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
@@ -13,27 +15,41 @@ import {
   joinsBeforeEpochStart,
   leavesHighWatermark,
 } from "./isr-change.variants.ts"
+import { leaderInput } from "./leader-input.ts"
 
 export type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>["result"]
 
-/**
- * Whether a leader adds a follower to the ISR. The follower must have reached the high watermark and the start of the leader
- * epoch, and be alive. No other change may be pending (Partition.needsExpandIsr, isFollowerInSync).
- */
+/** A follower must have reached the high watermark and the start of the leader epoch, and be alive (Partition.isFollowerInSync). */
+function isInSync(
+  behaviour: Behaviour,
+  known: Pick<JoinIsrInput, "fetchOffset" | "highWatermark" | "leaderEpochStartOffset">,
+  isEligible: () => boolean,
+): boolean {
+  if (!joinsAtAnyFetch(behaviour) && known.fetchOffset < known.highWatermark) return false
+  if (!joinsBeforeEpochStart(behaviour) && known.fetchOffset < known.leaderEpochStartOffset) return false
+  return acceptsDeadFollowers(behaviour) || isEligible()
+}
+
+/** Whether a leader adds a follower to the ISR. No other change may be pending (Partition.needsExpandIsr). */
 export function mayJoinIsr(
   kafka: Kafka,
-  state: Pick<DataPlane, "brokers" | "metadata">,
+  state: Pick<DataPlane, "brokers" | "metadata" | "replicas">,
   replica: Replica,
   { follower, leader, partition }: ReplicaPair,
 ): boolean {
-  const { behaviour, storedIsr } = kafka
+  const { behaviour, storedIsr, replacedRules } = kafka
   const { leadership } = replica
-  const end = leadership?.followers[follower] ?? null
-  if (leadership === null || leadership.isr.includes(follower) || end === null) return false
-  if (!joinsAtAnyFetch(behaviour) && end < replica.highWatermark) return false
-  if (!joinsBeforeEpochStart(behaviour) && end < leadership.startOffset) return false
-  if (!acceptsDeadFollowers(behaviour) && !storedIsr.isEligible(state, leader, follower)) return false
-  return storedIsr.canChange(kafka, state, leader, partition, leadership)
+  const fetchOffset = leadership?.followers[follower] ?? null
+  if (leadership === null || leadership.isr.includes(follower) || fetchOffset === null) return false
+  const isEligible = () => storedIsr.isEligible(state, leader, follower)
+  const canChange = () => storedIsr.canChange(kafka, state, leader, partition, leadership)
+  if (!replacedRules.joinIsr) {
+    const known = { fetchOffset, highWatermark: replica.highWatermark, leaderEpochStartOffset: leadership.startOffset }
+    return isInSync(behaviour, known, isEligible) && canChange()
+  }
+  if (!canChange()) return false
+  const input = { ...leaderInput(kafka, state, leader, partition), follower, fetchOffset, isEligible: isEligible() }
+  return applyRule(replacedRules, "joinIsr", input, (given) => isInSync(behaviour, given, () => given.isEligible))
 }
 
 /** A request for a new ISR, with what the leader knows of the partition and of its members. */

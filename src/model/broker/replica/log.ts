@@ -16,7 +16,7 @@ export const logEnd = ({ log }: { readonly log: readonly unknown[] }): number =>
  */
 export function epochEnd(
   behaviour: Pick<Behaviour, "epochStart">,
-  { epochs, log }: Pick<Replica, "epochs" | "log">,
+  { epochs, log }: Pick<Replica, "epochs"> & { readonly log: { readonly length: number } },
   epoch: number,
 ): EpochEnd | null {
   return isUnknownEarlyEpoch(behaviour, epochs, epoch) ? null : endOffsetForEpoch(epochs, log.length, epoch)

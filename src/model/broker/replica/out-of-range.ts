@@ -1,8 +1,9 @@
 import type { Draft } from "immer"
-import type { Behaviour } from "../config.ts"
+import type { Behaviour, Kafka } from "../config.ts"
 import type { LogRange } from "../messages.ts"
 import type { Replica } from "../state.ts"
-import { logEnd, restartLogAt, truncate } from "./log.ts"
+import { logEnd, restartLogAt } from "./log.ts"
+import { type FollowerId, truncateFollower } from "./truncation.ts"
 
 /**
  * A follower whose fetch offset was out of range has learned where the leader's log starts and ends. If its own log is
@@ -10,8 +11,10 @@ import { logEnd, restartLogAt, truncate } from "./log.ts"
  * starts an empty log at the leader's start. Otherwise the leader has appended in the meantime, and the offset is in
  * range by now (AbstractFetcherThread.fetchOffsetAndTruncate).
  */
-export function truncateToRange(behaviour: Behaviour, replica: Draft<Replica>, leader: LogRange): void {
-  if (leader.logEnd < logEnd(replica)) truncate(behaviour, replica, leader.logEnd)
+export function truncateToRange(kafka: Kafka, replica: Draft<Replica>, id: FollowerId, leader: LogRange): void {
+  const { behaviour } = kafka
+  if (leader.logEnd < logEnd(replica))
+    truncateFollower(kafka, replica, id, { reason: "outOfRange", leaderLogEndOffset: leader.logEnd })
   else if (alwaysStartsOver(behaviour) || leader.logStart > logEnd(replica)) {
     restartLogAt(behaviour, replica, leader.logStart)
     if (leader.deletedBatches) replica.deletedBatches = leader.deletedBatches.map((batch) => ({ ...batch }))

@@ -149,7 +149,14 @@ for (const [what, given, acceptable, asked, expected, settings = {}] of rows)
       ...given,
     }
     const isAcceptable = (broker: number): boolean => acceptable.includes(broker)
-    const circumstances = { isAcceptable, minIsr: 2, hasElr: false, rules: kraftBehaviour.parse({}), ...settings }
+    const circumstances = {
+      partition: "orders-0",
+      isAcceptable,
+      minIsr: 2,
+      hasElr: false,
+      rules: kraftBehaviour.parse({}),
+      ...settings,
+    }
     const after = changedPartition(before, circumstances, asked)
     expect(after).toEqual(expected && { ...before, partitionEpoch: 8, ...expected })
   })

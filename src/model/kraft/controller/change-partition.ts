@@ -1,5 +1,8 @@
 import { sameData } from "../../../engine/data.ts"
+import { applyRule } from "../../apply-rule.ts"
 import type { BrokerId } from "../../broker/index.ts"
+import type { ElectLeaderInput } from "../../rule-inputs.ts"
+import type { Rules } from "../../rules.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import {
   dropsRemovedReplicas,
@@ -18,7 +21,8 @@ export interface Circumstances {
   readonly minIsr: number
   /** Whether the cluster keeps eligible leader replicas (ELR). */
   readonly hasElr: boolean
-  readonly rules: KraftBehaviour
+  readonly partition: string
+  readonly rules: KraftBehaviour & { readonly replaced?: Rules }
 }
 
 /** What is asked for. Everything that is absent stays as it is. */
@@ -44,25 +48,48 @@ interface Elected {
  *
  * Source: PartitionChangeBuilder.electLeader.
  */
+function chooseLeader(input: ElectLeaderInput, { hasElr, rules }: Circumstances): BrokerId | null {
+  const { election, leader, replicas, isr, elr, lastKnownLeader } = input
+  const isActive = (one: BrokerId): boolean => input.activeBrokers.includes(one)
+  const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isActive(one)
+  const first = election === "preferred" ? replicas.slice(0, 1) : []
+  const clean = [...first, ...(leader === null ? [] : [leader]), ...replicas].find(canLead)
+  if (clean !== undefined) return clean
+
+  const isNobodyEligible = hasElr && isr.length === 0 && elr.length === 0
+  if (isNobodyEligible && lastKnownLeader !== null && (trustsLastLeader(rules) || isActive(lastKnownLeader)))
+    return lastKnownLeader
+
+  return input.isUncleanAllowed ? (replicas.find(isActive) ?? null) : null
+}
+
+/** Holds an election if the leader cannot stay, or if a preferred election is requested. */
 function electLeader(
   before: PartitionRegistration,
   { replicas, isr, elr }: Pick<PartitionRegistration, "replicas" | "isr" | "elr">,
-  { isAcceptable, hasElr, rules }: Circumstances,
+  circumstances: Circumstances,
   election: NonNullable<Change["election"]>,
 ): Elected {
-  const { leader, lastLeader } = before
-  const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isAcceptable(one)
-  const first = election === "preferred" ? replicas.slice(0, 1) : []
-  const clean = [...first, ...(leader === null ? [] : [leader]), ...replicas].find(canLead)
-  if (clean !== undefined) return { leader: clean, isUnclean: false }
-
-  const isNobodyEligible = hasElr && isr.length === 0 && elr.length === 0
-  const hasLastLeader = lastLeader !== null && !skipsLastLeader(rules, before)
-  if (isNobodyEligible && hasLastLeader && (trustsLastLeader(rules) || isAcceptable(lastLeader)))
-    return { leader: lastLeader, isUnclean: true }
-
-  const any = election === "unclean" ? replicas.find(isAcceptable) : undefined
-  return { leader: any ?? null, isUnclean: any !== undefined }
+  const { partition, isAcceptable, rules } = circumstances
+  const clean = isr.length > 0 ? isr : elr
+  const staying = clean.find((one) => one === before.leader && isAcceptable(one)) ?? null
+  if (staying !== null && election !== "preferred") return { leader: staying, isUnclean: false }
+  const brokers = new Set([...replicas, before.leader, before.lastLeader].filter((one) => one !== null))
+  const input: ElectLeaderInput = {
+    partition,
+    election: election === "preferred" ? "preferred" : "failover",
+    leader: before.leader,
+    leaderEpoch: before.leaderEpoch,
+    replicas: [...replicas],
+    isr: [...isr],
+    elr: [...elr],
+    lastKnownLeader: before.lastLeader === null || skipsLastLeader(rules, before) ? null : before.lastLeader,
+    activeBrokers: [...brokers].filter(isAcceptable),
+    isUncleanAllowed: election === "unclean",
+  }
+  const leader =
+    applyRule(rules.replaced, "electLeader", input, (given) => chooseLeader(given, circumstances)) ?? staying
+  return { leader, isUnclean: leader !== null && !clean.includes(leader) }
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { BrokerId, PartitionName, TopicName } from "../../broker/index.ts"
 import { partitionName, topicOf } from "../../broker/index.ts"
+import type { Rules as ReplacedRules } from "../../rules.ts"
 import { withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Metadata, TopicRegistration } from "../state.ts"
@@ -12,6 +13,7 @@ import type { PartitionRegistration } from "./partition.ts"
 /** How the controller behaves, and whether any replica may lead where no other can. */
 export interface Rules extends KraftBehaviour {
   readonly uncleanElection: "off" | "on"
+  readonly replaced?: ReplacedRules
 }
 
 /** Whether a broker may lead and join an ISR. */
@@ -44,6 +46,7 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
   const { without, ...change } = asked
   const topic = topicOf(partition)
   const circumstances = {
+    partition,
     isAcceptable: (broker: BrokerId) =>
       broker !== without && isActive(metadata, broker) && hasOnlineDirectory(metadata, broker, partition),
     minIsr: Math.min(metadata.topics[topic]?.minInsyncReplicas ?? 1, replicationFactorOf(metadata, topic)),

@@ -1,5 +1,7 @@
+import { applyRule } from "../../apply-rule.ts"
 import { type BrokerId, partitionName, type TopicName } from "../../broker/index.ts"
 import type { TopicSettings } from "../../broker/requests.ts"
+import type { ElectLeaderInput } from "../../rule-inputs.ts"
 import { withValues } from "../../tables.ts"
 import type { Kraft } from "../kraft.ts"
 import { partitionsOf } from "../metadata-delta.ts"
@@ -18,16 +20,40 @@ interface NewTopic extends TopicSettings {
 }
 
 /** A new partition: the first active replica leads, and all active ones are in the ISR (ReplicationControlManager.buildPartitionRegistration). */
-function newPartition(rules: Rules, metadata: Metadata, replicas: readonly BrokerId[]): PartitionRegistration {
+function newPartition(
+  rules: Rules,
+  metadata: Metadata,
+  partition: string,
+  replicas: readonly BrokerId[],
+): PartitionRegistration {
   const active = replicas.filter((broker) => isActive(metadata, broker))
+  const isr = admitsFencedReplicas(rules) ? replicas : active
+  const input: ElectLeaderInput = {
+    partition,
+    election: "first",
+    leader: null,
+    leaderEpoch: 0,
+    replicas: [...replicas],
+    isr: [...isr],
+    elr: [],
+    lastKnownLeader: null,
+    activeBrokers: [...active],
+    isUncleanAllowed: false,
+  }
+  const leader = applyRule(
+    rules.replaced,
+    "electLeader",
+    input,
+    (given) => given.replicas.find((broker) => given.activeBrokers.includes(broker)) ?? null,
+  )
   return {
     replicas,
     adding: [],
     removing: [],
-    isr: admitsFencedReplicas(rules) ? replicas : active,
+    isr: leader === null || isr.includes(leader) ? isr : [leader],
     elr: [],
     lastLeader: null,
-    leader: active[0] ?? null,
+    leader,
     leaderEpoch: 0,
     partitionEpoch: 0,
     isRecovering: false,
@@ -72,9 +98,10 @@ export const partitionCount = (metadata: Metadata, topic: TopicName): number => 
 
 function withPartitions(rules: Rules, metadata: Metadata, topic: TopicName, assignment: Assignment): Metadata {
   const first = partitionCount(metadata, topic)
-  const added = assignment.map(
-    (replicas, index) => [partitionName(topic, first + index), newPartition(rules, metadata, replicas)] as const,
-  )
+  const added = assignment.map((replicas, index) => {
+    const partition = partitionName(topic, first + index)
+    return [partition, newPartition(rules, metadata, partition, replicas)] as const
+  })
   return { ...metadata, partitions: withValues(metadata.partitions, added) }
 }
 

@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import type { Visible } from "../../../engine/model.ts"
+import { applyRule } from "../../apply-rule.ts"
 import {
   type BrokerId,
   brokerProcess,
@@ -15,6 +16,8 @@ import {
 } from "../../broker/index.ts"
 import { isServing } from "../../broker/liveness.ts"
 import { appendContent, hasTooFewInSync } from "../../broker/replica/append.ts"
+import { ignoresMinInsyncReplicas } from "../../broker/replica/leader.variants.ts"
+import { leaderInput } from "../../broker/replica/leader-input.ts"
 import { connected } from "../../network/channels.ts"
 import { type Content, isWritten } from "../entries.ts"
 import type { Logs } from "../logs.ts"
@@ -58,8 +61,23 @@ export function replicaLogs<S extends DataPlane>(
     const replica = state.replicas[replicaName(broker, partition)]
     return replica?.leadership && isOriginal(partition, replica) && isServing(state, broker) ? replica : null
   }
+  function acknowledges(
+    state: Visible<Replicated>,
+    broker: BrokerId,
+    partition: PartitionName,
+    offset: number,
+  ): boolean {
+    if (!leading(state, broker, partition)) return false
+    const input = { offset, ...leaderInput(kafka, state, broker, partition) }
+    const result = applyRule(kafka.replacedRules, "acknowledge", input, (given) => {
+      const hasEnough = given.isr.length >= given.minInsyncReplicas || ignoresMinInsyncReplicas(kafka.behaviour)
+      return given.offset < given.highWatermark && hasEnough ? "acknowledge" : "wait"
+    })
+    return result === "acknowledge"
+  }
   return {
     brokers: kafka.brokers,
+    ...(kafka.replacedRules.acknowledge && { acknowledges }),
     leader(state: Visible<Replicated>, broker, partition) {
       const replica = leading(state, broker, partition)
       return replica && logOf(replica)

@@ -8,6 +8,7 @@ import type { ClusterState } from "../state.ts"
 import { assignmentOf, isComplete, markFinished, setReassignmentStep } from "./assignments.ts"
 import { knownFor } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
+import { electLeader } from "./elect-leader.ts"
 import { failsAt, startTask } from "./event-queue.ts"
 import type { ReassignmentStep, StoredPartition, Transition } from "./state.ts"
 import { stateInNewEpoch, withoutReplicas } from "./transitions.ts"
@@ -95,7 +96,15 @@ function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partit
   const { live } = knownFor(controller, partition)
   const isLive = (broker: BrokerId) => live[broker] !== undefined
   const keepsLeader = stored.leader !== null && target.includes(stored.leader) && isLive(stored.leader)
-  const elected = keepsLeader ? stored : reassignElection(target, stored.isr, isLive)
+  const elected = keepsLeader
+    ? stored
+    : electLeader(kafka, reassignElection, {
+        partition,
+        election: "failover",
+        replicas: target,
+        stored,
+        isActive: isLive,
+      })
   const to: ReassignmentStep = { kind: "removing", replicas: assignment.removing }
   if (elected !== null) {
     const isr = endsInOneWrite(kafka.behaviour) ? elected.isr.filter((broker) => target.includes(broker)) : elected.isr

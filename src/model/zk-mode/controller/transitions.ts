@@ -3,6 +3,7 @@ import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { isEligible, knownFor } from "./context.ts"
+import { electLeader } from "./elect-leader.ts"
 import type { Controller, StoredPartition, Transition } from "./state.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
@@ -32,7 +33,14 @@ function transition(
   const stored = controller.states[partition]
   if (!stored) {
     if (controller.notCreated?.includes(partition) || controller.unelected?.[partition]) return null
-    const first = firstElection(assignment, (broker) => isEligible(controller, broker))
+    const isActive = (broker: BrokerId) => isEligible(controller, broker)
+    const first = electLeader(kafka, (replicas, _, isLive) => firstElection(replicas, isLive), {
+      partition,
+      election: "first",
+      replicas: assignment,
+      stored: { leader: null, leaderEpoch: 0, isr: assignment.filter(isActive) },
+      isActive,
+    })
     if (first === null) return null
     return { partition, next: { ...first, leaderEpoch: 0, controllerEpoch: controller.epoch }, expected: null }
   }
@@ -84,8 +92,17 @@ function nextLeaderAndIsr(
   if (leader === null || !isLive(leader)) return withoutDeadLeader(kafka, controller, partition, stored, assignment)
   const staying = isr.filter((broker) => stays(controller, partition, broker))
   if (leader !== leaving) return { leader, isr: staying.filter((broker) => broker !== leaving) }
-  const isStopping = (broker: BrokerId) => controller.shuttingDown.includes(broker)
-  return controlledShutdownElection(assignment, isr.filter(isLive), isLive, isStopping) ?? { leader, isr: staying }
+  const handOver: typeof offlineElection = (replicas, members, canLead) =>
+    controlledShutdownElection(replicas, members, canLead, (broker) => !canLead(broker))
+  const isActive = (broker: BrokerId) => isEligible(controller, broker)
+  const elected = electLeader(kafka, handOver, {
+    partition,
+    election: "failover",
+    replicas: assignment,
+    stored,
+    isActive,
+  })
+  return elected ?? { leader, isr: staying }
 }
 
 /**
@@ -96,15 +113,23 @@ function withoutDeadLeader(
   kafka: ZkKafka,
   controller: Controller,
   partition: PartitionName,
-  { leader, isr }: StoredPartition,
+  stored: StoredPartition,
   assignment: readonly BrokerId[],
 ): LeaderAndIsr {
+  const { leader, isr } = stored
   const topic = topicOf(partition)
   const isUnclean =
     controller.uncleanTopics?.includes(topic) ??
     kafka.topicConfigs[topic]?.uncleanElection ??
     kafka.behaviour.uncleanElection === "on"
-  const elected = offlineElection(assignment, isr, (broker) => isEligible(controller, broker), isUnclean)
+  const elected = electLeader(kafka, offlineElection, {
+    partition,
+    election: "failover",
+    replicas: assignment,
+    stored,
+    isActive: (broker) => isEligible(controller, broker),
+    isUncleanAllowed: isUnclean,
+  })
   if (elected !== null) return elected
   const staying = isr.filter((broker) => stays(controller, partition, broker))
   const keepsLeader = keepsDeadLeader(kafka) || (leader !== null && stays(controller, partition, leader))

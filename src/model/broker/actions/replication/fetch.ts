@@ -76,7 +76,8 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
       const replica = awaitingReplica(draft, { follower, leader, partition }, "fetching", response)
       if (replica === null) return
       if (response.offset !== logEnd(replica)) return
-      if (applyFetchResult(behaviour, replica, response)) sendNextRequest(kafka, draft, follower, partition)
+      if (applyFetchResult(kafka, replica, { follower, partition }, response))
+        sendNextRequest(kafka, draft, follower, partition)
       else if (replica.fetcher.state === "failed") failTogether(kafka, draft, follower, leader)
     },
   })

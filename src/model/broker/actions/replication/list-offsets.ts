@@ -48,7 +48,7 @@ export function listOffsetsActions(kafka: Kafka): Action<DataPlane>[] {
         if (result.error === "FENCED_LEADER_EPOCH") replica.fetcher.state = "fenced"
         return
       }
-      truncateToRange(kafka.behaviour, replica, result)
+      truncateToRange(kafka, replica, { follower, partition }, result)
       sendNextRequest(kafka, draft, follower, partition)
     },
   })

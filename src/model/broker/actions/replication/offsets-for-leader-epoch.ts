@@ -1,9 +1,9 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import type { Behaviour, Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
-import { truncateByEpochEnd } from "../../replica/fetch-result.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
 import { answerEpochEnd } from "../../replica/serve-follower.ts"
+import { truncateFollower } from "../../replica/truncation.ts"
 import type { DataPlane } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
 import { awaitingReplica, canDeliver, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
@@ -53,7 +53,8 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
         if (result.error === "FENCED_LEADER_EPOCH") replica.fetcher.state = "fenced"
         return
       }
-      if (truncateByEpochEnd(behaviour, replica, result.end)) replica.fetcher.state = "fetching"
+      if (truncateFollower(kafka, replica, { follower, partition }, { reason: "epochEnd", leaderEpochEnd: result.end }))
+        replica.fetcher.state = "fetching"
       sendNextRequest(kafka, draft, follower, partition)
     },
   })

@@ -2,9 +2,9 @@ import { type Action, action } from "../../../../engine/model.ts"
 import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
-import { truncateByEpochEnd } from "../../replica/fetch-result.ts"
 import { postponesTruncation } from "../../replica/fetch-result.variants.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
+import { truncateFollower } from "../../replica/truncation.ts"
 import type { DataPlane } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
 
@@ -29,7 +29,7 @@ export function postponedTruncationActions(kafka: Kafka): Action<DataPlane>[] {
       const replica = draft.replicas[replicaName(follower, partition)]
       const diverging = replica?.truncatesTo ?? replica?.fetcher?.diverging
       if (!replica || diverging === undefined) return
-      truncateByEpochEnd(behaviour, replica, { ...diverging })
+      truncateFollower(kafka, replica, { follower, partition }, { reason: "epochEnd", leaderEpochEnd: diverging })
       delete replica.truncatesTo
       if (replica.fetcher?.state !== "diverged") return
       replica.fetcher = { state: "fetching", awaiting: false }

@@ -1,6 +1,6 @@
 import type { Components, Image, Symmetry } from "../../../../engine/model.ts"
 import { advancedHighWatermark } from "../../../broker/decisions/high-watermark.ts"
-import { maximalIsr } from "../../../broker/replica/acknowledgements.ts"
+import { maximalIsr } from "../../../broker/replica/leader-input.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { excluding } from "../replica-sets.ts"
 import { replicaIds } from "../state.ts"

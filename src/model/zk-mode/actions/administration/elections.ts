@@ -5,6 +5,7 @@ import { type Elected, offlineElection, preferredElection } from "../../../broke
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
+import { electLeader } from "../../controller/elect-leader.ts"
 import { startTask } from "../../controller/event-queue.ts"
 import type { Controller, StoredPartition } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
@@ -22,7 +23,7 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
     choices: brokersAndPartitions(kafka),
     guard(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): boolean {
       const controller = idleController(state, broker)
-      return controller !== null && typeof electionOutcome(controller, partition, type) !== "string"
+      return controller !== null && typeof electionOutcome(kafka, controller, partition, type) !== "string"
     },
     effect: (draft: Draft<ClusterState>, choice: BrokerAndPartition) => void elect(kafka, draft, choice, type),
   })
@@ -46,7 +47,12 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
 }
 
 /** The new leader and ISR, or the name of the error (KafkaController.processReplicaLeaderElection). */
-function electionOutcome(controller: Controller, partition: PartitionName, type: ElectionType): Elected | string {
+function electionOutcome(
+  kafka: ZkKafka,
+  controller: Controller,
+  partition: PartitionName,
+  type: ElectionType,
+): Elected | string {
   const replicas = replicasOf(controller, partition)
   if (replicas.length === 0) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (controller.deletions[topicOf(partition)] !== undefined) return "INVALID_TOPIC_EXCEPTION"
@@ -54,13 +60,15 @@ function electionOutcome(controller: Controller, partition: PartitionName, type:
   // The controller throws for a partition that never had a leader, and sends no response.
   if (!stored) return "REQUEST_TIMED_OUT"
   const known = knownFor(controller, partition)
-  const isLive = (broker: BrokerId): boolean => isEligible(known, broker)
+  const asked = { partition, replicas, stored, isActive: (broker: BrokerId) => isEligible(known, broker) }
   if (type === "preferred") {
     if (stored.leader === replicas[0]) return "ELECTION_NOT_NEEDED"
-    return preferredElection(replicas, stored.isr, isLive) ?? "PREFERRED_LEADER_NOT_AVAILABLE"
+    const elected = electLeader(kafka, preferredElection, { ...asked, election: "preferred" })
+    return elected === null || elected.leader === stored.leader ? "PREFERRED_LEADER_NOT_AVAILABLE" : elected
   }
   if (stored.leader !== null && known.live[stored.leader] !== undefined) return "ELECTION_NOT_NEEDED"
-  return offlineElection(replicas, stored.isr, isLive, true) ?? "ELIGIBLE_LEADERS_NOT_AVAILABLE"
+  const elected = electLeader(kafka, offlineElection, { ...asked, election: "failover", isUncleanAllowed: true })
+  return elected ?? "ELIGIBLE_LEADERS_NOT_AVAILABLE"
 }
 
 /** Starts to store the result of an election, if it has one. Returns the controller's response. */
@@ -72,7 +80,7 @@ export function elect(
 ): string {
   const controller = draft.controllers[broker]
   if (!controller) return "NOT_CONTROLLER"
-  const outcome = electionOutcome(controller, partition, type)
+  const outcome = electionOutcome(kafka, controller, partition, type)
   if (typeof outcome === "string") return outcome
   const stored = controller.states[partition] as StoredPartition
   const next = stateInNewEpoch(kafka, controller, stored, outcome)

@@ -1,0 +1,44 @@
+import { applyRule } from "../../apply-rule.ts"
+import type { Elected, offlineElection } from "../../broker/decisions/leader-election.ts"
+import type { BrokerId } from "../../broker/state.ts"
+import type { ElectLeaderInput } from "../../rule-inputs.ts"
+import type { ZkKafka } from "../kafka.ts"
+
+interface PartitionElection extends Pick<ElectLeaderInput, "partition" | "election" | "replicas"> {
+  readonly stored: Pick<ElectLeaderInput, "leader" | "leaderEpoch" | "isr">
+  readonly isActive: (broker: BrokerId) => boolean
+  readonly isUncleanAllowed?: boolean
+}
+
+/** Elects a partition's leader by one of Kafka's strategies, or by the rule that replaces them. Null if nobody is elected. */
+export function electLeader(
+  { replacedRules }: ZkKafka,
+  strategy: typeof offlineElection,
+  { partition, election, replicas, stored, isActive, isUncleanAllowed = false }: PartitionElection,
+): Elected | null {
+  const { isr } = stored
+  const usual = strategy(replicas, isr, isActive, isUncleanAllowed)
+  if (!replacedRules.electLeader) return usual
+  const input: ElectLeaderInput = {
+    partition,
+    election,
+    leader: stored.leader,
+    leaderEpoch: stored.leaderEpoch,
+    replicas: [...replicas],
+    isr: [...isr],
+    elr: [],
+    lastKnownLeader: null,
+    activeBrokers: [...new Set([...replicas, ...isr])].filter(isActive),
+    isUncleanAllowed,
+  }
+  const leader = applyRule(replacedRules, "electLeader", input, (given) => {
+    const isLive = (broker: BrokerId) => given.activeBrokers.includes(broker)
+    return strategy(given.replicas, given.isr, isLive, given.isUncleanAllowed)?.leader ?? null
+  })
+  if (leader === null) return null
+  if (usual?.isr.includes(leader)) return { leader, isr: usual.isr }
+  return {
+    leader,
+    isr: isr.includes(leader) ? isr.filter((broker) => broker === leader || isActive(broker)) : [leader],
+  }
+}

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs"
+import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Violation } from "../../engine/index.ts"
 import { cached } from "../../support/collections.ts"
@@ -18,6 +18,8 @@ export interface StoredTrace extends Pick<Violation, "property" | "steps" | "hea
 }
 
 const fileOf = (name: string): string => join(packageRoot, "traces", `${name}.yaml`)
+
+export const hasStoredTrace = (name: string): boolean => existsSync(fileOf(name))
 
 /** The names of the stored traces of a model, sorted. */
 export const storedTraceNames = (model: string): readonly string[] =>

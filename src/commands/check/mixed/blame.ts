@@ -1,5 +1,6 @@
 import { retrace, shorten } from "../../../engine/index.ts"
 import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
+import { failsWithOriginalRules } from "./control.ts"
 import type { Finding, Subjects, Variation } from "./subjects.ts"
 
 /** What a search knows, to decide whose fault a violation is. */
@@ -43,7 +44,8 @@ export function withoutNeedlessSteps(
 
 /**
  * A violation belongs to a known bug if the fix of that bug removes it. Almost any fix derails a long trace,
- * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects.
+ * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects. One that needs
+ * both a known bug and a user's rule belongs to that rule, and is returned without further fixes.
  */
 export function blame(judging: Judging, found: Finding): Blamed {
   const { subjects, knownDefects } = judging
@@ -69,5 +71,8 @@ export function blame(judging: Judging, found: Finding): Blamed {
     if (isRemovedBy(suspects.slice(0, middle))) enough = middle
     else cleared = middle
   }
-  return { ...short, defect: suspects[enough - 1] as string }
+  const defect = suspects[enough - 1] as string
+  // A control that was cut short is no evidence against the user's rule.
+  const isKnown = failsWithOriginalRules(subjects, short, defect, judging.shouldStop) || judging.shouldStop()
+  return isKnown ? { ...short, defect } : short
 }

@@ -1,7 +1,8 @@
 import { firstUnsafe } from "../../../engine/first-unsafe.ts"
 import { sample, shorten } from "../../../engine/index.ts"
 import { newJudge } from "../../../engine/judge.ts"
-import { type Judging, movedTo, withoutNeedlessSteps } from "./blame.ts"
+import { replacedRules } from "../../../formats/spec/extension.ts"
+import { blame, type Judging, movedTo, withoutNeedlessSteps } from "./blame.ts"
 import { finerSteps, withPromptMessages } from "./coarser.ts"
 import type { Plan } from "./plan.ts"
 import { byEvents } from "./shrink-long.ts"
@@ -17,9 +18,12 @@ const limits = { runs: 24, clusters: 6, eventRounds: 2, states: 10_000 } as cons
  */
 export function shrinkFinding(plan: Plan, judging: Judging, found: NumberedFinding): Finding {
   const corrected = plan.knownDefects.map(({ id }) => id)
-  const fixed = found.trace === undefined ? found : movedTo(judging.subjects, found, { corrected })
-  // A stored trace is short already. Without all fixes, a shorter one could show a known bug instead.
-  return fixed === undefined ? withFewCorrections(judging.subjects, found) : shrinkWithAllFixes(plan, judging, fixed)
+  const mayNeedKnownBug = found.trace !== undefined || replacedRules(plan.system).length > 0
+  const fixed = mayNeedKnownBug ? movedTo(judging.subjects, found, { corrected }) : found
+  if (fixed !== undefined) return shrinkWithAllFixes(plan, judging, fixed)
+  // A stored trace is short already. Without all fixes, a shorter trace could show only a known bug, so it is blamed again.
+  const shrunk = found.trace === undefined ? shrinkClusterAndSteps(plan, judging, found) : undefined
+  return shrunk && blame(judging, shrunk).defect === undefined ? shrunk : withFewCorrections(judging.subjects, found)
 }
 
 function shrinkWithAllFixes(plan: Plan, judging: Judging, found: Finding): Finding {

@@ -1,9 +1,9 @@
+import { commandLine } from "../support/command-line.ts"
 import { isOutOfMemory, QuorateError } from "../support/errors.ts"
 import type { Context } from "./context.ts"
 import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
 import { helpFor } from "./help.ts"
 import type { Io } from "./io.ts"
-import { commandLine } from "./print/command-line.ts"
 import { memoryRanOut } from "./process/machine-memory.ts"
 
 /** Runs a command, prints its error if it has one, and gives the exit code. Never throws. `name` says whose help to point to. */
@@ -88,6 +88,8 @@ function nextStep({ code, message }: QuorateError, command: string | undefined, 
       return [`To see what exists: ${program} list MODEL`]
     case "BAD_TRACE":
       return [`Fix it and try again. For the properties, the actions and their fields: ${program} list MODEL`]
+    case "BAD_MODEL":
+      return ["Fix it and try again. docs/guides/proposals.md describes what a module must export"]
     case "UNKNOWN_RULE":
       return [`To see what exists: ${program} rules`]
     default:

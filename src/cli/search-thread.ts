@@ -5,10 +5,13 @@ import type { Plan } from "../commands/check/mixed/plan.ts"
 import { newSubjects } from "../commands/check/mixed/subjects.ts"
 import { type JobOrder, newWorker } from "../commands/check/mixed/work.ts"
 import type { RunsTask, SearchTask } from "../commands/check/threads/jobs.ts"
+import { type SystemReference } from "../commands/check/threads/jobs.ts"
 import { joinRuns, joinSearch, noDeadlockIn } from "../engine/index.ts"
 import { withAllowedLosses } from "../formats/spec/allowed-losses.ts"
-import { propertiesByName } from "../formats/spec/system.ts"
-import { invariant } from "../support/errors.ts"
+import { extendSystem } from "../formats/spec/extension.ts"
+import { propertiesByName, type System } from "../formats/spec/system.ts"
+import { invariant, QuorateError } from "../support/errors.ts"
+import { loadModule } from "./input/module.ts"
 import * as heap from "./process/heap.ts"
 
 /** One of the other threads of a search or of random runs: receives a job, works until it is over, and waits for the next job. */
@@ -17,9 +20,18 @@ export function awaitTasks(): void {
   parentPort.on("message", doTask)
 }
 
-function doTask(task: SearchTask | RunsTask): void {
-  const system = systems.find(({ name }) => name === task.system)
-  invariant(system, `there is no model ${task.system}`)
+async function loadSystem({ system: wanted, module }: SystemReference): Promise<System> {
+  const system = systems.find(({ name }) => name === wanted)
+  invariant(system, `there is no model ${wanted}`)
+  if (module === undefined) return system
+  const { extension } = await loadModule(module.file)
+  if (extension.source?.digest !== module.digest)
+    throw new QuorateError("FILE", `${module.file}: it changed during the check`)
+  return extendSystem(system, { ...extension, differenceFlags: module.differenceFlags })
+}
+
+async function doTask(task: SearchTask | RunsTask): Promise<void> {
+  const system = await loadSystem(task)
   if ("plan" in task) {
     doJobs({ ...task.plan, system }, task.tallies)
     return

@@ -8,9 +8,15 @@ import type { TracePage } from "./page-data.ts"
 zodConfig({ jitless: true })
 
 /** Runs the model of a trace, with the configuration that the trace was found in. Undefined for models of users. */
-export function explorerOf({ system: name, config, property, where }: TracePage["model"]): Explorer | undefined {
+export function explorerOf({
+  system: name,
+  config,
+  property,
+  where,
+  needsModule,
+}: TracePage["model"]): Explorer | undefined {
   const system = systems.find((one) => one.name === name)
-  if (system === undefined) return undefined
+  if (system === undefined || needsModule) return undefined
   const guaranteed = system.properties(config).map((one) => one.name)
   const checked = propertiesByName(system, config).filter(
     (one) => guaranteed.includes(one.name) || one.name === property,

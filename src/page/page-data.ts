@@ -26,6 +26,8 @@ export interface TracePage {
     readonly config: unknown
     readonly property: string
     readonly where: Where
+    /** The trace ran with a user's code, which the page does not have. */
+    readonly needsModule?: boolean
   }
   /** The configuration as a trace file holds it. */
   readonly stored: { readonly baseline: string; readonly config: object }

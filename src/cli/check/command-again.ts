@@ -1,5 +1,5 @@
 import type { Checked } from "../../commands/check/outcome.ts"
-import { commandLine } from "../print/command-line.ts"
+import { commandLine } from "../../support/command-line.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** What of a request is repeated in the commands that make the check again, or continue it. */
@@ -19,6 +19,12 @@ export type Repeated = Pick<
 >
 
 type Options = readonly (readonly [name: string, value: string | number | undefined])[]
+
+/** The command that reads files of a check, such as its traces, with its module. */
+export function commandOnFiles({ scenario }: Checked, program: string, ...words: readonly string[]): string {
+  const source = scenario.system.extension?.source
+  return commandLine(program, ...words, ...(source ? ["--module", source.file] : []))
+}
 
 /** The command that makes the same check again. */
 export const againCommand = (checked: Checked, request: Repeated, program: string): string =>
@@ -59,6 +65,7 @@ function commandWith(
   more: Options,
 ): string {
   const options: Options = [
+    ["module", scenario.system.extension?.source?.file],
     ["engine", engine],
     ["runs", runs],
     ["depth", depth],

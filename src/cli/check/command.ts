@@ -5,29 +5,39 @@ import { settingsFor } from "../../commands/check/options.ts"
 import { type Checked, violationsOf } from "../../commands/check/outcome.ts"
 import { type ShardOrigin, shardJson } from "../../commands/check/shard-json.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
+import { type Extension, extendSystems } from "../../formats/spec/extension.ts"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { readScenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { version } from "../../support/version.ts"
 import type { Context } from "../context.ts"
-import { exitCodes, exitInterrupted, worst } from "../exit.ts"
+import { type Exit, exitCodes, exitInterrupted, worst } from "../exit.ts"
+import { withModule } from "../input/module.ts"
 import { refuseTrace } from "../input/wrong-file.ts"
 import { writePages } from "../print/page-file.ts"
 import { type DrawnTrace, printTraces, tracePage } from "../print/picture-options.ts"
 import { checkHelp } from "./help.ts"
 import { checkJson } from "./json.ts"
 import { checkLines, lengthText } from "./lines.ts"
+import { changeNotes } from "./module-lines.ts"
 import { checkWithProgress } from "./progress.ts"
 import { type CheckRequest, checkRequest } from "./run-options.ts"
 import { saveTraces } from "./save-traces.ts"
 
 /** `quorate check [SCENARIO…]`: looks for a way to violate a property of each scenario. */
-export function check(args: readonly string[], context: Context): number {
+export function check(args: readonly string[], context: Context): Exit {
   const request = checkRequest(args)
   if (request === "help") return context.help(checkHelp)
+  return withModule(request.module, context, (extension) => checkScenarios(request, extension, context))
+}
+
+function checkScenarios(request: CheckRequest, extension: Extension, context: Context): number {
   const { io, root } = context
-  const scenarios = request.scenarios.map((given) => readOne(given, request, context))
+  // An extended system records which rules made a difference, so each scenario gets its own.
+  const scenarios = request.scenarios.map((given) =>
+    readOne(given, request, { ...context, systems: extendSystems(context.systems, extension) }),
+  )
   // A wrong option is rejected before the first check begins.
   for (const scenario of scenarios) settingsFor(scenario, request)
   const single = (["checkpoint", "shard"] as const).find((option) => request[option] !== undefined)
@@ -89,11 +99,14 @@ const startOf = ({ scenario, properties, verdict }: Checked): DrawnTrace => ({
   source: scenario.file,
   isBroken: false,
   verdict: `${exitCodes[verdict] === 0 ? "✓" : "?"} ${verdict}`,
-  notes: ["No property is violated. Explore the model by choosing steps yourself."],
+  notes: [
+    `No property is violated.${scenario.system.extension ? "" : " Explore the model by choosing steps yourself."}`,
+  ],
 })
 
-const drawnTraces = ({ scenario, report, properties, verdict }: Checked): readonly DrawnTrace[] =>
-  violationsOf(report).map((violation) => ({
+function drawnTraces(checked: Checked): readonly DrawnTrace[] {
+  const { scenario, report, properties, verdict } = checked
+  return violationsOf(report).map((violation) => ({
     ...violation,
     model: scenario.model,
     system: scenario.system,
@@ -102,8 +115,9 @@ const drawnTraces = ({ scenario, report, properties, verdict }: Checked): readon
     source: scenario.file,
     isBroken: verdict !== "reached",
     verdict: verdict === "reached" ? "✓ reached" : "✗ violated",
-    notes: [lengthText(violation)],
+    notes: [lengthText(violation), ...changeNotes(checked)],
   }))
+}
 
 /** For each violation, the known bugs that explain it. */
 function knownBugs({ scenario, report, verdict }: Checked, { root }: Context): readonly (readonly Explanation[])[] {

@@ -3,16 +3,12 @@ import type { Checked } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
 import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
-import { commandLine } from "../print/command-line.ts"
+import { commandOnFiles } from "./command-again.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
 
 /** The known bugs that a check has hit, each with its trace, and the names of the others. `files` are the saved traces. */
-export function defectLines(
-  { scenario, met, verdict }: Checked,
-  files: readonly string[],
-  detail: Detail,
-  io: Io,
-): readonly string[] {
+export function defectLines(checked: Checked, files: readonly string[], detail: Detail, io: Io): readonly string[] {
+  const { scenario, met, verdict } = checked
   if (met === undefined || scenario.knownDefects.length === 0) return []
   const { strong, bad } = paintFor(io)
   const ids = met.map(({ id }) => id)
@@ -20,7 +16,7 @@ export function defectLines(
     return nameLines("Known bugs hit earlier", ids, io).map((line) => `  ${line}`)
   const width = Math.max(...ids.map((id) => id.length))
   const rows = met.map(({ id, violation: { property, length } }, index) => {
-    const trace = files[index] === undefined ? "" : `: ${commandLine(io.program, "replay", files[index])}`
+    const trace = files[index] === undefined ? "" : `: ${commandOnFiles(checked, io.program, "replay", files[index])}`
     return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${counted(length, "step")}${trace}`
   })
   const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
@@ -48,7 +44,7 @@ export function allowedLossLines(checked: Checked, detail: Detail, io: Io): read
       io,
     )
   const lines = allowed.flatMap(([budget, names]) => wrapped(`${budget}: ${names.join(", ")}`, io.width, "  ", "    "))
-  return [`${title} these faults, which may violate them by design`, ...lines]
+  return [`${title}, which the faults may violate by design`, ...lines]
 }
 
 /** Losses that no property forbids: a sentence for each that happened, and the names of those that were not seen. */

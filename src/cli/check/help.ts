@@ -6,6 +6,8 @@ built-in scenario (quorate list). Without one, the default scenario runs.
 
 What to check
   --set path.to.key=value   change the configuration; may be repeated
+  --module FILE             add your own properties, or replace rules with your functions. FILE is JavaScript or
+                            TypeScript, and exports properties, rules or both; see docs/guides/proposals.md
   --property NAME           check only this property; may be repeated. --property none only explores states
   --goal NAME               find the shortest trace to a situation (see quorate list MODEL); checks no property
   --deadlock                also check for deadlocks: states in which nothing more can happen

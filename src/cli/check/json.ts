@@ -6,6 +6,7 @@ import { wholeNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { rulesIn } from "../print/backing.ts"
+import { moduleJson } from "./module-lines.ts"
 import type { SavedTraces } from "./save-traces.ts"
 
 /**
@@ -13,24 +14,12 @@ import type { SavedTraces } from "./save-traces.ts"
  * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
  */
 export function checkJson(
-  {
-    scenario,
-    report,
-    verdict,
-    stopped,
-    seconds,
-    settings,
-    known,
-    checkpoint,
-    workers,
-    changed = [],
-    met = [],
-    searched,
-    unused,
-  }: Checked,
+  checked: Checked,
   { traceFiles, defectFiles }: SavedTraces = { traceFiles: [], defectFiles: [] },
   explained: readonly (readonly Explanation[])[] = [],
 ) {
+  const { scenario, report, verdict, stopped, seconds, settings, known, checkpoint, workers } = checked
+  const { changed = [], met = [], searched, unused } = checked
   const isRandom = report.engine === "random"
   const wholes = new Map(scenario.properties.map((one) => [one.name, wholeNameOf(one)]))
   const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
@@ -67,6 +56,9 @@ export function checkJson(
     quorumSweep: searched?.report.quorumSweep ?? null,
     shortSearch: searched?.report.shortSearch ?? null,
     storedTraces: searched?.report.storedTraces ?? null,
+    module: moduleJson(checked),
+    changedRules: searched?.report.changedRules ?? [],
+    directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
       ...{ id, says, settings },

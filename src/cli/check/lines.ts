@@ -8,14 +8,14 @@ import { defectOf } from "../../formats/spec/defects.ts"
 import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { unmodelledIn } from "../print/backing.ts"
-import { commandLine } from "../print/command-line.ts"
 import { releasesText } from "../print/defect-text.ts"
 import { type Shown, traceLines } from "../print/violation-lines.ts"
-import { againCommand, continueCommand, type Repeated, searchCommand } from "./command-again.ts"
+import { againCommand, commandOnFiles, continueCommand, type Repeated, searchCommand } from "./command-again.ts"
 import { unusedLines } from "./coverage-lines.ts"
 import { allowedLossLines, defectLines } from "./defect-lines.ts"
 import { detailLines } from "./details.ts"
 import { meaningOf } from "./meaning.ts"
+import { causeNotes } from "./module-lines.ts"
 import { type Detail, nameLines } from "./name-lines.ts"
 import { overviewLines } from "./overview.ts"
 import { passLines } from "./pass-lines.ts"
@@ -65,6 +65,7 @@ function reportLines(
     ...violations.flatMap((violation, index) => [
       "",
       ...violationLines(checked, violation, request.shown, io),
+      ...causeNotes(checked, violation).flatMap((note) => wrapped(note, io.width, "  ")),
       ...explanationLines(explained[index] ?? [], io),
     ]),
     ...(isViolated ? ["", ...otherProperties(checked), ...sizeLines(checked, io)] : []),
@@ -79,7 +80,7 @@ function reportLines(
     ...savedLines(checked, io),
     "",
     ...(isViolated ? [] : wrapped(meaningOf(checked), io.width)),
-    ...traceFiles.map((file) => `Replay:    ${commandLine(io.program, "replay", file)}`),
+    ...traceFiles.map((file) => `Replay:    ${commandOnFiles(checked, io.program, "replay", file)}`),
     ...(isViolated ? moreLines(request.shown, traceFiles, io) : []),
     ...(isViolated || isDetailed ? [] : ["See more:  --verbose (each property and goal, and the coverage)"]),
     `Run again: ${againCommand(checked, request, io.program)}`,
@@ -93,7 +94,9 @@ function passEnding(checked: Checked, request: Printed, io: Io): readonly string
   const named = { ...checked, scenario: { ...checked.scenario, file } }
   const details = (command: string): string => `Details: ${command} --verbose`
   const line = details(
-    request.reports ? commandLine(io.program, "merge", ...request.reports) : againCommand(named, request, io.program),
+    request.reports
+      ? commandOnFiles(checked, io.program, "merge", ...request.reports)
+      : againCommand(named, request, io.program),
   )
   return [
     ...shardLines(request, io),

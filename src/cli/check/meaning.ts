@@ -3,6 +3,7 @@ import { isFine } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
 import { counted } from "../../support/text.ts"
 import { allowedLossesOf } from "./defect-lines.ts"
+import { idleRulesText } from "./module-lines.ts"
 
 const meanings = {
   holds: "Holds: every reachable state was visited, and none violates a property.",
@@ -60,6 +61,7 @@ export function meaningOf(checked: Checked): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
+  if (!isGoalSearch && checked.idleRules.length > 0) return idleRulesText(checked)
   if (report.engine === "random")
     return isJudged(verdict, report) ? qualified(meanings[verdict], checked) : nothingJudged
   const { provedDepth, properties } = report

@@ -5,13 +5,15 @@ import type { Override } from "../../formats/spec/overrides.ts"
 import { checkStrategies } from "../../formats/spec/scenario-schema.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { duration, memorySize, namesIn, oneOf, parse, seedNumber, wholeNumber } from "../input/arguments.ts"
+import { moduleFile, moduleOption } from "../input/module.ts"
 import { setOptions } from "../input/set-options.ts"
 import { pageFile } from "../print/page-file.ts"
 import { type PrintedForm, pictureOptions, printedForm } from "../print/picture-options.ts"
 import { type Shown, shownBy, traceOptions } from "../print/violation-lines.ts"
 
-/** The options that `merge` shares with `check`. They do not change a result. */
+/** The options that `merge` shares with `check`. It takes the others from the shards. */
 export const mergeOptions = {
+  ...moduleOption,
   workers: { type: "string" },
   "trace-dir": { type: "string" },
   ...traceOptions,
@@ -49,6 +51,8 @@ export interface CheckRequest extends CheckOptions {
   /** For `merge`: the shard reports on its command line. */
   readonly reports?: readonly string[]
   readonly overrides: readonly Override[]
+  /** The file with the user's properties and rules. */
+  readonly module: string | undefined
   readonly traceDir: string | undefined
   readonly json: boolean
   /** What to print of traces in place of their timelines. */
@@ -71,12 +75,19 @@ export function checkRequest(args: readonly string[]): CheckRequest | "help" {
     )
   if (values.shard !== undefined && values.known !== undefined)
     throw new QuorateError("USAGE", "--known compares all runs with a saved search; leave out --shard")
+  const savedSearch = (["checkpoint", "known"] as const).find((option) => values[option] !== undefined)
+  if (savedSearch !== undefined && values.module !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `--${savedSearch} cannot be used with --module: saved states are valid only while your functions behave the same, and Quorate cannot tell whether they do. Leave out --${savedSearch}`,
+    )
   const engine = oneOf("engine", values.engine, ["random", "exhaustive"])
   const strategy = oneOf("strategy", values.strategy, checkStrategies)
   return {
     scenarios: positionals.length === 0 ? ["default"] : positionals,
     overrides: setOptions(values.set, args),
     properties: namesIn(values.property),
+    module: moduleFile(values.module),
     goal: values.goal,
     run: givenSettings({
       engine,

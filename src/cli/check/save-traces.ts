@@ -1,12 +1,13 @@
 import { join } from "node:path"
 import type { Checked } from "../../commands/check/outcome.ts"
 import { violationsOf } from "../../commands/check/outcome.ts"
+import { replayArguments } from "../../formats/trace/module.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import { traceOf } from "../../formats/trace/violation.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
-import { commandLine } from "../print/command-line.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** The files of the violations and of the known bugs, in their order. */
@@ -27,7 +28,7 @@ export function saveTraces(
   const saved = { traceFiles: [] as string[], defectFiles: [] as string[] }
   if (traceDir === undefined) return saved
   const save = (trace: TraceData, folder: string): string =>
-    saveTrace(trace, folder, (path) => commandLine(io.program, "replay", path))
+    saveTrace(trace, folder, (path) => commandLine(io.program, ...replayArguments(trace, path)))
   try {
     for (const violation of violationsOf(report))
       saved.traceFiles.push(save(traceOf({ ...scenario, properties }, report, violation), traceDir))

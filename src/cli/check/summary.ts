@@ -5,6 +5,7 @@ import type { BoundHit } from "../../engine/index.ts"
 import { counted, grouped, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { rulesIn } from "../print/backing.ts"
+import { changeNotes } from "./module-lines.ts"
 
 /** The first line of every report. */
 export function verdictLine({ scenario, verdict, met = [] }: Checked, io: Pick<Io, "hasColour" | "seal">): string {
@@ -15,8 +16,10 @@ export function verdictLine({ scenario, verdict, met = [] }: Checked, io: Pick<I
 }
 
 /** The release whose rules apply, and notes on the scenario's settings. */
-export const noteLines = ({ scenario }: Checked, io: Io): readonly string[] =>
-  [...rulesIn(scenario), ...scenario.notes].flatMap((note) => wrapped(note, io.width, "  "))
+export const noteLines = (checked: Checked, io: Io): readonly string[] =>
+  [...rulesIn(checked.scenario), ...checked.scenario.notes, ...changeNotes(checked)].flatMap((note) =>
+    wrapped(note, io.width, "  "),
+  )
 
 /** The verdict, the scenario and its settings. */
 export function headLines(checked: Checked, io: Io): readonly string[] {

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
-import { commandLine } from "../print/command-line.ts"
 
 /** Whether a file has the keys that only a trace has; a file that cannot be read is none, and says so when it is read. */
 function isTrace(file: string): boolean {

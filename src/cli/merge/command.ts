@@ -1,5 +1,7 @@
 import { modelDigest, type ShardJson } from "../../commands/check/shard-json.ts"
+import { type Extension, extendSystems } from "../../formats/spec/extension.ts"
 import { scenarioOf } from "../../formats/spec/scenario.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { version } from "../../support/version.ts"
 import { parseText } from "../../support/yaml/document.ts"
@@ -7,22 +9,36 @@ import { reportChecks } from "../check/command.ts"
 import { checkWithProgress } from "../check/progress.ts"
 import { type CheckRequest, checkRequest, mergeOptions } from "../check/run-options.ts"
 import type { Context } from "../context.ts"
+import { type Exit } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
+import { withModule } from "../input/module.ts"
 import { setOptions } from "../input/set-options.ts"
 import { mergeHelp } from "./help.ts"
 import { completeShards, readShard, type ShardFile } from "./shard-set.ts"
 
 /** `quorate merge REPORT…`: makes the check of some shards again, with their tallies in place of the runs. */
-export function merge(args: readonly string[], context: Context): number {
+export function merge(args: readonly string[], context: Context): Exit {
   const { positionals: files } = parse("merge", args, mergeOptions)
   const own = checkRequest(args)
   if (own === "help") return context.help(mergeHelp)
-  const { io, systems, root } = context
+  return withModule(own.module, context, (extension) => mergeShards(files, own, extension, context))
+}
+
+function mergeShards(files: readonly string[], own: CheckRequest, extension: Extension, context: Context): number {
+  const { io, root } = context
+  const systems = extendSystems(context.systems, extension)
   const shards = completeShards(files, version(root))
   const [first] = shards
   if (first === undefined) throw new QuorateError("USAGE", "merge: expected the reports of all shards, found none")
   const { source } = first
-  const { model, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
+  const { model, module, property, goal, deadlock, strict = false, endless: isEndless, ...settings } = first.check
+  if (module !== extension.source?.digest) {
+    const advice =
+      source.module === undefined
+        ? "it ran without a module. Leave out --module"
+        : `it ran with ${commandLine("--module", source.module)}. Pass the same module, unchanged`
+    throw new QuorateError("USAGE", `${first.file}: ${advice}`)
+  }
   const request: CheckRequest = {
     ...own,
     reports: files,
@@ -36,7 +52,12 @@ export function merge(args: readonly string[], context: Context): number {
       `${first.file}: its scenario builds a different model here. Merge with the build of Quorate that ran the shards`,
     )
   const firstEarlyEnd = shards.find(({ isBroken, stopped }) => isBroken || stopped !== null)
-  const merged = { settings, shards: readAgain(shards), isTimeOver: firstEarlyEnd?.isBroken === false }
+  const merged = {
+    settings,
+    shards: readAgain(shards),
+    isTimeOver: firstEarlyEnd?.isBroken === false,
+    rulesThatDiffered: shards.flatMap((shard) => shard.rulesThatDiffered ?? []),
+  }
   return reportChecks([() => checkWithProgress(io, scenario, request, merged)], request, context)
 }
 

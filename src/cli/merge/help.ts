@@ -5,6 +5,7 @@ REPORT is a file with the stdout of check --shard 3/16 --json. Order and duplica
 missing, truncated or from a different check is an error. docs/guides/parallel.md has examples for Kubernetes, CI
 and Redis.
 
+  --module FILE     the module with which the shards ran, if they had one
   --workers N       threads for the runs after a violation, which look for a shorter counterexample
   --verbose, --steps, --changes, --trace-dir DIR, --html FILE, --json, --mermaid, --svg, --itf
                     as for check

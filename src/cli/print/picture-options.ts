@@ -41,7 +41,7 @@ export function printedForm(values: {
 /** A trace to be drawn. */
 export interface DrawnTrace {
   readonly model: Model<object>
-  readonly system: Pick<System, "name">
+  readonly system: Pick<System, "name" | "extension">
   readonly config: unknown
   /** The name of the property. */
   readonly property: string
@@ -76,7 +76,7 @@ export function tracePage(trace: DrawnTrace): TracePage {
     notes: [...findingsOf(trace), ...notes],
     source,
     picture: pictureOf(model, trace),
-    model: { system: system.name, config, property, where },
+    model: { system: system.name, config, property, where, ...(system.extension && { needsModule: true }) },
     stored: storedForm(system.name, config),
   }
 }

@@ -1,3 +1,5 @@
+import { type Extension, extendSystems, withoutRules } from "../../formats/spec/extension.ts"
+import { type Override } from "../../formats/spec/overrides.ts"
 import { findTrace } from "../../formats/trace/find-trace.ts"
 import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
 import { readTrace, type Trace, traceFrom } from "../../formats/trace/read.ts"
@@ -7,6 +9,7 @@ import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import type { Context } from "../context.ts"
 import { type Exit, worst } from "../exit.ts"
 import { duration, parse } from "../input/arguments.ts"
+import { moduleFile, moduleOption, withModule } from "../input/module.ts"
 import { setOptions } from "../input/set-options.ts"
 import { refuseChaosFile, refuseScenario } from "../input/wrong-file.ts"
 import { paintFor } from "../io.ts"
@@ -15,32 +18,54 @@ import { pageFile, writePages } from "../print/page-file.ts"
 import { type DrawnTrace, pictureOptions, printedForm, printTraces, tracePage } from "../print/picture-options.ts"
 import { noteRelease } from "../print/release-note.ts"
 import { type PrintedTrace, type Shown, shownBy, traceLines, traceOptions } from "../print/violation-lines.ts"
+import { addedRules } from "./harmless.ts"
 import { replayHelp } from "./help.ts"
 import { bugTexts, knownBugsOf } from "./known-bugs.ts"
 import { markOf, outcomeOf, type Replayed, replayJson } from "./outcome.ts"
 import { saveShrunk, shrinkOptions } from "./shrink.ts"
 
+const replayOptions = {
+  set: { type: "string", multiple: true },
+  real: { type: "boolean" },
+  release: { type: "string" },
+  ...moduleOption,
+  ...shrinkOptions,
+  ...traceOptions,
+  ...pictureOptions,
+} as const
+
+type ReplayArguments = ReturnType<typeof parse<typeof replayOptions>>
+
 /** `quorate replay TRACE…`: runs the steps of traces again, and says whether their properties are still violated. */
 export function replay(args: readonly string[], context: Context): Exit {
   const { io, systems, root, help } = context
-  const { values, positionals } = parse("replay", args, {
-    set: { type: "string", multiple: true },
-    real: { type: "boolean" },
-    release: { type: "string" },
-    ...shrinkOptions,
-    ...traceOptions,
-    ...pictureOptions,
-  })
+  const parsed = parse("replay", args, replayOptions)
+  const { values, positionals } = parsed
   if (values.help === true) return help(replayHelp)
   noteRelease(values.release, io)
   if (positionals.length === 0) throw new QuorateError("USAGE", "replay: expected a trace file, found none")
   const overrides = setOptions(values.set, args)
   if (values.real === true) {
+    if (values.module !== undefined)
+      throw new QuorateError("USAGE", "--module: expected it without --real, because real servers cannot run your code")
     const trace = traceFrom(traceDocument(onlyTrace(positionals, values), context), systems, overrides, root)
     const options = { release: values.release, isJson: values.json === true }
     return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
   }
   if (values.release !== undefined) throw new QuorateError("USAGE", "--release: expected --real with it, found none")
+  return withModule(moduleFile(values.module), context, (extension) =>
+    replayOnModel(parsed, overrides, extension, context),
+  )
+}
+
+function replayOnModel(
+  { values, positionals }: ReplayArguments,
+  overrides: readonly Override[],
+  extension: Extension,
+  context: Context,
+): number {
+  const { io, root } = context
+  const systems = extendSystems(context.systems, extension)
   const form = printedForm(values)
   const html = pageFile(values.html)
   if ((form === "itf" || form === "svg") && positionals.length > 1)
@@ -54,7 +79,8 @@ export function replay(args: readonly string[], context: Context): Exit {
     const shrunk = values.shrink && saveShrunk(original, io, duration("budget", values.budget), values["trace-dir"])
     const trace = shrunk ? readTrace(shrunk, systems, [], root) : original
     const judgement = judgeTrace(trace)
-    const outcome = outcomeOf(trace, judgement, () => traceFrom(document, systems, [], root))
+    const asRecorded = systems.map((system) => withoutRules(system, addedRules(original)))
+    const outcome = outcomeOf(trace, judgement, () => traceFrom(document, asRecorded, [], root))
     return { trace, judgement, outcome, knownBugs: knownBugsOf({ trace, judgement }, root) }
   })
   for (const [index, result] of results.entries()) {
@@ -95,12 +121,18 @@ function lines({ trace, judgement, outcome, knownBugs }: Replayed, shown: Shown,
   const parts = partsOf(trace, judgement)
   return [
     ...wrapped(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
-    ...[...rulesIn(trace), ...notes].flatMap((note) => wrapped(note, io.width, "  ")),
+    ...[...rulesIn(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) => wrapped(note, io.width, "  ")),
     ...traceLines({ ...parts, model, property: property.name }, shown, io),
     "",
     ...wrapped(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
     ...[...sentences.slice(1), ...knownBugs.flatMap(bugTexts)].flatMap((sentence) => wrapped(sentence, io.width, "  ")),
   ]
+}
+
+/** A replay checks only the property of its trace. */
+function uncheckedNotes({ system, property }: Trace): readonly string[] {
+  const others = (system.extension?.properties ?? []).map(({ name }) => name).filter((name) => name !== property.name)
+  return others.length === 0 ? [] : [`Not checked, because the trace is about another property: ${others.join(", ")}`]
 }
 
 /** What a replay shows of a trace: the steps that ran, and where they violate the property. */

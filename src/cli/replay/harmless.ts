@@ -2,6 +2,7 @@ import { sameData } from "../../engine/data.ts"
 import type { Refusal } from "../../engine/index.ts"
 import { ruleChoicesIn } from "../../formats/spec/choices.ts"
 import { profilePath } from "../../formats/spec/configuration.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { dotted, type Path } from "../../support/problem.ts"
@@ -15,12 +16,17 @@ import { partAt } from "../../support/validate.ts"
  */
 export type Harmless = "fixed" | "avoided" | "not-reproduced"
 
-/** `recorded` reads the same trace without `--set`. */
+/** The rules that `--module` replaces, and that were the original ones when the trace was recorded. */
+export const addedRules = ({ system, data }: Trace): readonly string[] =>
+  replacedRules(system).filter((name) => !data.module?.rules?.includes(name))
+
+/** `recorded` reads the same trace without `--set`, and without those rules. */
 export function whyHarmless(trace: Trace, leftOut: readonly Refusal[], recorded: () => Trace): Harmless {
-  if (trace.overrides.length === 0) return "not-reproduced"
+  const hasAddedRules = addedRules(trace).length > 0
+  if (trace.overrides.length === 0 && !hasAddedRules) return "not-reproduced"
   const before = recorded()
   if (judgeTrace(before).kind !== "violated") return "not-reproduced"
-  return leftOut.length === 0 || isCorrected(before, trace) ? "fixed" : "avoided"
+  return leftOut.length === 0 || (!hasAddedRules && isCorrected(before, trace)) ? "fixed" : "avoided"
 }
 
 /** How good a rule is, by its label. The rules of a user's model have no labels. */

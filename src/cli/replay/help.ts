@@ -11,10 +11,11 @@ published bug, or the name of another trace in the package.
   reached          exit code 0: the trace leads to a goal, and the steps still reach it
   unreached        exit code 3: they do not reach it any more
 
-If --set changes the configuration, steps that are no longer possible are skipped and reported. The other steps still
-run and decide the result, so it is never undecided.
+If --set changes the configuration or --module replaces a rule, steps that are no longer possible are skipped and
+reported. The other steps still run and decide the result, so it is never undecided.
 
   --set path.to.key=value   replay with a changed configuration; may be repeated
+  --module FILE             replay with your own properties and rules, as check does
   --shrink                  look for a shorter counterexample, save it as a new file, and show that one
   --budget 50s              with --shrink: the time limit
   --trace-dir DIR           with --shrink: where to save it; default: found

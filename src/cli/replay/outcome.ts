@@ -1,5 +1,6 @@
 import type { Refusal, Verdict } from "../../engine/index.ts"
 import type { Defect } from "../../formats/spec/defects.ts"
+import { replacedRules } from "../../formats/spec/extension.ts"
 import type { Judgement } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { stepText } from "../../formats/trace/steps.ts"
@@ -39,6 +40,9 @@ const notFixed = {
   ],
 } as const satisfies Record<Harmless, readonly string[]>
 
+const moduleChanged =
+  "If you have changed your module, it now handles these steps. quorate check says whether other steps violate the property."
+
 /** Puts a judgement into words. `recorded` reads the same trace without `--set`. */
 export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Trace): Outcome {
   const { property, data } = trace
@@ -62,7 +66,7 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
         how,
         ...rest,
         ...(first === undefined ? [] : [`The other steps do not violate ${property.name}.`]),
-        ...notFixed[verdict],
+        ...(verdict === "not-reproduced" && data.module !== undefined ? [moduleChanged] : notFixed[verdict]),
       ]
       return { verdict, exitCode: 0, sentences }
     }
@@ -81,10 +85,13 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
   }
 }
 
-function leftOutSentences(leftOut: readonly Refusal[], { overrides }: Trace): readonly string[] {
+function leftOutSentences(leftOut: readonly Refusal[], { overrides, system }: Trace): readonly string[] {
   const [first, ...more] = leftOut
   if (first === undefined) return []
-  const under = overrides.map(({ text }) => text).join(", ")
+  const under = [
+    ...overrides.map(({ text }) => text),
+    ...replacedRules(system).map((name) => `your rule ${name}`),
+  ].join(", ")
   const later =
     more.length === 0 ? "" : `, and neither ${more.length === 1 ? "is" : "are"} ${counted(more.length, "later step")}`
   return [

@@ -2,9 +2,9 @@ import type { Chapter } from "../../commands/survive/runs/chapter.ts"
 import { type Ending, storyTrace } from "../../commands/survive/story-trace.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { commandLine } from "../print/command-line.ts"
 import { lossText } from "./stories.ts"
 
 interface Told {

@@ -1,5 +1,5 @@
 import { type Cluster, modelledMost } from "../../commands/survive/cluster.ts"
-import { commandLine } from "../print/command-line.ts"
+import { commandLine } from "../../support/command-line.ts"
 
 /** The command that searches for events that overlap, in the same cluster. */
 export function fullSearch(program: string, cluster: Cluster): string {

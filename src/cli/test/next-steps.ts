@@ -1,7 +1,7 @@
 import type { TestReport } from "../../commands/test/report.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import { commandLine } from "../print/command-line.ts"
 import type { Values } from "./arguments.ts"
 
 type Names = readonly (keyof Values)[]

@@ -7,6 +7,7 @@ import type { Host } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 import { isNone, settingsFor } from "./options.ts"
 import type { Checked } from "./outcome.ts"
+import { findIdleRules } from "./replaced-rules.ts"
 import { runMixed } from "./run-mixed.ts"
 import type { ShardJson } from "./shard-json.ts"
 import { resultIn, tallyIn } from "./shard-json.ts"
@@ -19,6 +20,8 @@ export interface Merged {
   readonly shards: Iterable<ShardJson>
   /** Whether runs are missing because of `--budget`. */
   readonly isTimeOver: boolean
+  /** The replaced rules whose result differed from the original's in some shard. */
+  readonly rulesThatDiffered: readonly string[]
 }
 
 /** Checks a scenario within the limits on time and memory. The command, `merge` and the library all call this. */
@@ -40,10 +43,12 @@ export function check(
   const stopped = wasCut ? "time" : watch.stopped()
   const report = wasCut ? withTimeOver(outcome.report) : outcome.report
   const isGoalSearch = request.goal !== undefined
-  const verdict = isGoalSearch ? goalVerdict(report, stopped !== undefined) : verdictOf(report, stopped, request)
+  const idleRules = findIdleRules(outcome, merged?.rulesThatDiffered)
+  const ofEngine = isGoalSearch ? goalVerdict(report, stopped !== undefined) : verdictOf(report, stopped, request)
+  const verdict = idleRules.length > 0 && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
   const isPass = report.violation === undefined && verdict !== "undecided" && request.shard === undefined
   const unused = isPass && !isNone(request.properties) ? unusedIn(outcome, host.isInterrupted) : undefined
-  return { ...outcome, unused, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
+  return { ...outcome, unused, idleRules, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
 }
 
 /** The report of shards that `--budget` has stopped. Without a step they have decided nothing. */

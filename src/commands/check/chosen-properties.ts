@@ -12,8 +12,10 @@ export function propertiesFor(
 ): readonly Property<object>[] {
   const possible = system.properties(config).map(({ name }) => name)
   const notices = allProperties.filter((one) => isNotice(one) && possible.includes(one.name))
-  if (names === undefined)
-    return [...properties, ...notices.filter((one) => properties.every(({ name }) => name !== one.name))]
+  if (names === undefined) {
+    const implied = [...new Set([...notices, ...(system.extension?.properties ?? [])])]
+    return [...properties, ...implied.filter((one) => properties.every(({ name }) => name !== one.name))]
+  }
   if (isNone(names)) return []
   const valid = allProperties.map(({ name }) => name)
   const unknown = names.find((name) => !valid.includes(name))

@@ -52,5 +52,7 @@ export interface Checked extends Outcome {
   readonly stopped: Stopped | undefined
   /** Absent after a violation, in a shard, and where the check has decided nothing. */
   readonly unused?: Unused | undefined
+  /** The replaced rules that changed no outcome. With one of them, a check does not pass. */
+  readonly idleRules: readonly string[]
   readonly seconds: number
 }

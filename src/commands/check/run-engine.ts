@@ -18,6 +18,7 @@ import type { CheckOptions } from "./options.ts"
 import type { Outcome, Running } from "./outcome.ts"
 import { identityOf, isFormerSearch, knownIn, savedIn, savingIn, withFileName } from "./saved-search.ts"
 import { crewOf } from "./threads/crew.ts"
+import { referToSystem } from "./threads/jobs.ts"
 import { newRunCrew } from "./threads/run-crew.ts"
 import { bytesLeft } from "./watch.ts"
 
@@ -36,7 +37,8 @@ export function runEngine(given: Scenario, running: Running, more: ExploreOption
   const watch = { shouldStop: running.watch.shouldStop, onProgress: running.watch.onProgress }
   const saving = savingIn(host, request)
   const crew = newRunCrew(host, request, {
-    ...{ system: given.system.name, config: given.config, isWatched: model !== given.model },
+    ...referToSystem(given.system),
+    ...{ config: given.config, isWatched: model !== given.model },
     ...{ properties: properties.map(({ name }) => name), allowedLosses, goal },
   })
   const { runs, depth, seed } = settings

@@ -12,6 +12,7 @@ import type { SearchTally } from "./mixed/tally.ts"
 import type { JobResult } from "./mixed/work.ts"
 import type { CheckOptions } from "./options.ts"
 import type { Checked } from "./outcome.ts"
+import { rulesThatDiffered } from "./replaced-rules.ts"
 
 const count = z.int().min(0)
 const names = z.array(z.string()).readonly()
@@ -39,7 +40,7 @@ export const shardSchema = z.object({
   count: z.int().min(1),
   version: z.string(),
   /** The check as it was written, so that `merge` needs no other file. */
-  source: z.object({ file: z.string(), text: z.string(), set: names, run: settings }),
+  source: z.object({ file: z.string(), text: z.string(), set: names, run: settings, module: z.string().optional() }),
   /** What it came to. This is the same in all shards. */
   check: settings.extend({
     model: z.string(),
@@ -49,7 +50,11 @@ export const shardSchema = z.object({
     strict: z.boolean().optional(),
     /** Whether it went on until its `--budget` was over. */
     endless: z.boolean(),
+    /** The hash of its `--module`. */
+    module: z.string().optional(),
   }),
+  /** The replaced rules whose result differed from the original's. */
+  rulesThatDiffered: names.optional(),
   stopped: z.enum(["interrupted", "time", "memory"]).nullable(),
   tally: z.union([runTally, searchTally]),
   checksum: z.string(),
@@ -99,11 +104,20 @@ export function shardJson(
   const tally = searched === undefined ? report.tally : tallyOfSearch(searched)
   if (tally === undefined) return undefined
   const { states } = tally
+  const module = scenario.system.extension?.source
   const content = {
     ...shard,
     version,
-    source: { file: scenario.file, text, set: overrides.map((override) => override.text), run },
+    source: {
+      file: scenario.file,
+      text,
+      set: overrides.map((override) => override.text),
+      run,
+      ...(module && { module: module.file }),
+    },
+    ...(module && { rulesThatDiffered: rulesThatDiffered(scenario.system) }),
     check: {
+      ...(module && { module: module.digest }),
       model: modelDigest(scenario),
       ...settings,
       ...{

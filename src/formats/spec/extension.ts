@@ -4,14 +4,20 @@ import type { Model, Property } from "../../engine/index.ts"
 import { isPlainRecord } from "../../engine/intern.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { guardRule, type RuleFunction } from "./guard-rule.ts"
-import { type AppliedExtension, propertiesByName, type RuleFunctions, type RuleUsage, type System } from "./system.ts"
+import {
+  type AppliedExtension,
+  type ModuleSource,
+  propertiesByName,
+  type RuleFunctions,
+  type RuleUsage,
+  type System,
+} from "./system.ts"
 
 /** What a user adds to a system: the exports of `--module`, or the same in a test. */
 export interface Extension {
   readonly properties?: readonly Property<never>[] | undefined
   readonly rules?: object | undefined
-  /** The module's path, for messages and commands. */
-  readonly file?: string | undefined
+  readonly source?: ModuleSource | undefined
   /** The flags of the first thread, in the other threads of a check. */
   readonly differenceFlags?: Uint8Array | undefined
 }
@@ -23,10 +29,9 @@ export const extendSystems = (systems: readonly System[], extension: Extension):
 /** A system whose models use the given rules, and which also checks the given properties. */
 export function extendSystem(
   system: System,
-  { properties = [], rules = {}, file, differenceFlags }: Extension,
+  { properties = [], rules = {}, source, differenceFlags }: Extension,
 ): System {
-  checkProperties(properties)
-  checkRules(rules)
+  checkExtension({ properties, rules })
   if (properties.length === 0 && Object.keys(rules).length === 0) return system
   const earlier = system.extension
   const allRules: RuleFunctions = { ...earlier?.rules, ...rules }
@@ -37,7 +42,7 @@ export function extendSystem(
     rules: allRules,
     usage: Object.fromEntries(names.map((name) => [name, { calls: 0, differences: 0 }])),
     differenceFlags: differenceFlags ?? new Uint8Array(new SharedArrayBuffer(names.length)),
-    file,
+    source,
   }
   const { base } = extension
   const restated = restatedProperties(extension)
@@ -68,7 +73,15 @@ export const restatedProperties = ({ base, rules }: AppliedExtension): readonly 
   ...new Set(Object.keys(rules).flatMap((name) => base.replaceableRules?.[name]?.restatedBy ?? [])),
 ]
 
-function checkRules(rules: unknown): void {
+/** Fails with BAD_MODEL unless these are an array of properties and an object of functions. */
+export function checkExtension({ properties = [], rules = {} }: Extension): void {
+  const stray = Array.isArray(properties) ? properties.findIndex((one) => typeof one?.kind !== "string") : -1
+  if (stray >= 0)
+    throw new QuorateError(
+      "BAD_MODEL",
+      `properties[${stray}] is ${described(properties[stray])}, but not a property. Define it with always({ name, says, broken })`,
+    )
+  checkProperties(properties)
   if (!isPlainRecord(rules))
     throw new QuorateError("BAD_MODEL", `rules is ${described(rules)}; it must be an object with one function per rule`)
   for (const [name, rule] of Object.entries(rules))

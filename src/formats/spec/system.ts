@@ -78,8 +78,14 @@ export interface AppliedExtension {
   readonly usage: Readonly<Record<string, RuleUsage>>
   /** One byte for each rule, in the order of `rules`. Any thread sets it when that rule's result differs from the original's. */
   readonly differenceFlags: Uint8Array
-  /** The module that exports them, as the user named it. */
-  readonly file: string | undefined
+  /** Absent in a test, which passes them itself. */
+  readonly source: ModuleSource | undefined
+}
+
+/** The file of `--module` as the user named it, and a hash that shows whether threads and shards have loaded the same code. */
+export interface ModuleSource {
+  readonly file: string
+  readonly digest: string
 }
 
 /** Defines a system that scenarios can name: its configuration schema, its model and its properties. */

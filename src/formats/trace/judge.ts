@@ -11,8 +11,10 @@ import {
   type Step,
   type Where,
 } from "../../engine/index.ts"
+import { whereBroken } from "../../engine/judge.ts"
 import { initialState } from "../../engine/walk.ts"
 import { unreachable } from "../../support/errors.ts"
+import { replacedRules } from "../spec/extension.ts"
 import type { Trace } from "./read.ts"
 
 /** Healing steps at most, before the state is checked as it is; the default of the engine. */
@@ -43,15 +45,15 @@ export type Judgement =
   | { readonly kind: "unreached" }
 
 /**
- * Replays a trace and checks its property. If overrides changed the configuration, impossible steps are skipped and the
- * others still run, so that a bug that merely needs fewer steps does not count as fixed.
+ * Replays a trace and checks its property. If overrides changed the configuration, or a rule is replaced and so may have changed,
+ * impossible steps are skipped and the others still run, so that a bug that merely needs fewer steps does not count as fixed.
  *
  * @example
  * const trace = readTrace("found.yaml", systems, [parseOverride("kafka.truncation=fetch")])
  * expect(judgeTrace(trace).kind).toBe("fixed")
  */
-export function judgeTrace({ model, property, data, config, overrides }: Trace): Judgement {
-  const isChanged = overrides.length > 0 && !sameData(config, data.config ?? {})
+export function judgeTrace({ model, property, data, system, config, overrides }: Trace): Judgement {
+  const isChanged = replacedRules(system).length > 0 || (overrides.length > 0 && !sameData(config, data.config ?? {}))
   const run = follow(model, data.steps, isChanged)
   const { leftOut } = run
   const found = judgeStates(property, run)
@@ -117,9 +119,11 @@ export function brokenAt(
 ): Where | null {
   switch (property.kind) {
     case "always":
-      return property.broken(state)
+      return whereBroken(property, () => property.broken(state))
     case "alwaysNext":
-      return before === undefined || step === undefined ? null : property.broken(before, state, step)
+      return before === undefined || step === undefined
+        ? null
+        : whereBroken(property, () => property.broken(before, state, step))
     case "sometimes":
       return before !== undefined && step !== undefined && property.reached(before, state, step) ? {} : null
     case "afterHealing":
@@ -143,7 +147,7 @@ function judgeHealing(
   const starts = again.leftOut.length === 0 && healing.length > 0 ? [again, null] : [null]
   for (const start of starts) {
     const healed = heal(model, start?.last ?? last, healingStepsMax, property)
-    const where = property.broken(healed.state)
+    const where = whereBroken(property, () => property.broken(healed.state))
     const steps = [...(start?.steps ?? []), ...healed.steps]
     if (where !== null) return { where, healing: steps, ...(healed.settled ? {} : { unsettledAfter: steps.length }) }
   }

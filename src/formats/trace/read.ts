@@ -4,11 +4,13 @@ import { packageRoot } from "../../support/package-root.ts"
 import { type Problem, refusal } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
+import { replacedRules } from "../spec/extension.ts"
 import { notesOnNoEffect } from "../spec/no-effect.ts"
 import type { Override } from "../spec/overrides.ts"
 import { build, systemOf } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
 import { baselineFor } from "./baseline.ts"
+import { checkRequiredModule } from "./module.ts"
 import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
 
@@ -53,12 +55,24 @@ export function traceFrom(
   const { config, notes, isChosen, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
   const data = { ...written, baseline: baselineFor(system.name, recorded), config: recorded as TraceData["config"] }
   const { model, properties } = build(system, config, document, "BAD_TRACE")
+  checkRequiredModule(document, data, system, properties)
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
   const problems = unknownActions(document, model, data)
   if (property === undefined) problems.push(unknownProperty(document, properties, data.property))
   if (property === undefined || problems.length > 0) throw refusal("BAD_TRACE", document.file, problems)
   const idle = notesOnNoEffect(system, config, model, isChosen)
-  return { file: document.file, data, system, config, notes: [...notes, ...idle], model, property, overrides }
+  const rules = replacedRules(system)
+  const replaced = rules.length === 0 ? [] : [`With your rules: ${rules.join(", ")}`]
+  return {
+    file: document.file,
+    data,
+    system,
+    config,
+    notes: [...notes, ...idle, ...replaced],
+    model,
+    property,
+    overrides,
+  }
 }
 
 function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): Problem {

@@ -43,11 +43,18 @@ const foundSchema = z.strictObject({
     .meta({ description: "The system had not settled this many steps after faults stopped." }),
 })
 
+const moduleSchema = z.strictObject({
+  file: z.string().optional().meta({ description: "A hint for --module. The file is never loaded without that flag." }),
+  rules: z.array(z.string()).optional().meta({ description: "The rules that were replaced." }),
+  properties: z.array(z.string()).optional().meta({ description: "The violated property, if the module defines it." }),
+})
+
 /** The format of a trace file, which replays without its scenario. */
 export const traceSchema = z.strictObject({
   property: z.string().min(1).meta({ description: "The name of the property that the steps violate." }),
   says: z.string().optional().meta({ description: "That property in a sentence." }),
   model: z.string().min(1).meta({ description: "The system: a name that `quorate list` shows." }),
+  module: moduleSchema.optional().meta({ description: "Your own code that the trace needs." }),
   report: reportSchema.optional().meta({ description: "A public report that the steps reproduce." }),
   scenario: z.string().optional().meta({ description: "Where the configuration came from; not needed to replay." }),
   baseline: z.string().optional().meta({

@@ -1,12 +1,17 @@
-import { type Model, type Report, replay, type Step, type Violation } from "../../engine/index.ts"
+import { type Model, type Property, type Report, replay, type Step, type Violation } from "../../engine/index.ts"
 import { invariant } from "../../support/errors.ts"
 import type { Scenario } from "../spec/scenario.ts"
 import { baselineFor } from "./baseline.ts"
 import { changesBetween, type Detail } from "./changes.ts"
+import { requiredModule } from "./module.ts"
 import type { Found, TraceData, TraceStep } from "./trace.ts"
 
 /** Steps with what each of them changes, from the initial state on, as far as they are possible. */
-export function withChanges(model: Model<object>, steps: readonly Step[], detail?: Detail): readonly TraceStep[] {
+export function withChanges<S extends object>(
+  model: Model<S>,
+  steps: readonly Step[],
+  detail?: Detail,
+): readonly TraceStep[] {
   const { states } = replay(model, steps)
   return states.slice(1).map((after, index) => {
     const step = steps[index]
@@ -18,7 +23,11 @@ export function withChanges(model: Model<object>, steps: readonly Step[], detail
 }
 
 /** The scenario that a trace comes from; without a file if it does not come from a scenario file. */
-type Origin = Pick<Scenario, "system" | "config" | "model" | "properties"> & { readonly file: string | undefined }
+interface TraceOrigin<S extends object> extends Pick<Scenario, "system" | "config"> {
+  readonly model: Model<S>
+  readonly properties: readonly Property<never>[]
+  readonly file: string | undefined
+}
 
 /** Steps that are kept of a healing that never ends. */
 const unsettledStepsMax = 50
@@ -29,21 +38,27 @@ const unsettledStepsMax = 50
  * @example
  * if (report.violation) saveTrace(traceOf(scenario, report, report.violation), "found")
  */
-export function traceOf(scenario: Origin, report: Report, violation: Violation): TraceData {
+export function traceOf<S extends object>(scenario: TraceOrigin<S>, report: Report, violation: Violation): TraceData {
   return traceFoundBy(searchOf(report, violation), scenario, violation)
 }
 
 /** The same without a report. */
-export function traceFoundBy(search: Found, scenario: Origin, violation: Violation): TraceData {
+export function traceFoundBy<S extends object>(
+  search: Found,
+  scenario: TraceOrigin<S>,
+  violation: Violation,
+): TraceData {
   const { property, where, steps, healing: healed = [], loop = [], unsettledAfter } = violation
   const healing = unsettledAfter === undefined ? healed : healed.slice(0, unsettledStepsMax)
   const all = withChanges(scenario.model, [...steps, ...healing, ...loop])
   const rest = all.slice(steps.length)
   const says = scenario.properties.find(({ name }) => name === property)?.says
+  const module = requiredModule(scenario, property)
   return {
     property,
     ...(says === undefined ? {} : { says }),
     model: scenario.system.name,
+    ...(module && { module }),
     ...(scenario.file === undefined ? {} : { scenario: scenario.file }),
     baseline: baselineFor(scenario.system.name, scenario.config),
     config: scenario.config as Record<string, unknown>,

@@ -2,10 +2,12 @@ import { closeSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, write
 import { join } from "node:path"
 import { isNativeError } from "node:util/types"
 import { Document, isCollection, isMap, isScalar, isSeq, type Scalar, visit } from "yaml"
+import { commandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { reason } from "../../support/file.ts"
 import { counted } from "../../support/text.ts"
 import { differences, valuesOf } from "./baseline.ts"
+import { replayArguments } from "./module.ts"
 import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
 
 /** A choice up to here stands on one line. */
@@ -21,7 +23,10 @@ const unprintable = /[^\P{Cc}\n\t]|[\p{Zl}\p{Zp}\ufeff]/gu
  * Formats a trace as YAML: the violated property, the replay command, and then the numbered steps. Values such as `on` are
  * quoted, so that YAML 1.1 and 1.2 parsers agree.
  */
-export function traceText(trace: TraceData, replayWith = "quorate replay FILE"): string {
+export function traceText(
+  trace: TraceData,
+  replayWith = commandLine("quorate", ...replayArguments(trace, "FILE")),
+): string {
   const { length } = trace.steps
   const says = trace.says ?? trace.property
   const healed = trace.healing === undefined ? "" : `, and ${trace.healing.length} after faults stop`
@@ -91,7 +96,7 @@ function numberSteps(steps: unknown): void {
 export function saveTrace(
   trace: TraceData,
   folder: string,
-  replayWith = (path: string): string => `quorate replay ${path}`,
+  replayWith = (path: string): string => commandLine("quorate", ...replayArguments(trace, path)),
 ): string {
   try {
     mkdirSync(folder, { recursive: true })

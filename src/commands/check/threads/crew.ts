@@ -3,6 +3,7 @@ import { programOf } from "../../../engine/stages.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import type { Host } from "../host.ts"
 import type { SearchJob } from "./jobs.ts"
+import { referToSystem } from "./jobs.ts"
 
 /** How long the first thread of a search works alone. */
 interface Solo {
@@ -31,7 +32,7 @@ export function crewOf(
 ): Crew | undefined {
   if (startSearch === undefined) return undefined
   const start: Crew["start"] = (memory, properties) =>
-    startSearch({ system: system.name, config, properties, allowedLosses, memory, ...how }, threads)
+    startSearch({ ...referToSystem(system), config, properties, allowedLosses, memory, ...how }, threads)
   const { joinsAt, secondsMax } = soloFor(model, threads, how.verify)
   const overdueAt = now() + secondsMax
   return { threads, start, joinsAt, isOverdue: () => now() >= overdueAt }

@@ -1,14 +1,25 @@
 import type { MessagePort } from "node:worker_threads"
 import type { RunJob, SharedMemory } from "../../../engine/index.ts"
 import type { AllowedLosses } from "../../../formats/spec/allowed-losses.ts"
+import { type AppliedExtension, type ModuleSource, type System } from "../../../formats/spec/system.ts"
 import type { PlanData } from "../mixed/plan.ts"
 
 /** Threads of a search at most. */
 export const workersMax = 64
 
-/** A job for the other threads of a search: the model to build, the properties to check, and the shared memory. */
-export interface SearchJob {
+/** What another thread needs to get the same system. Functions cannot be sent, so it loads the user's module itself. */
+export interface SystemReference {
   readonly system: string
+  readonly module?: (ModuleSource & Pick<AppliedExtension, "differenceFlags">) | undefined
+}
+
+export const referToSystem = ({ name, extension }: System): SystemReference => ({
+  system: name,
+  module: extension?.source && { ...extension.source, differenceFlags: extension.differenceFlags },
+})
+
+/** A job for the other threads of a search: the model to build, the properties to check, and the shared memory. */
+export interface SearchJob extends SystemReference {
   readonly config: unknown
   /** Names of properties, in their order. */
   readonly properties: readonly string[]
@@ -24,7 +35,7 @@ export interface SearchTask extends SearchJob {
 }
 
 /** A job for the other threads of random runs. */
-export interface RunsJob extends Pick<SearchJob, "system" | "config" | "properties" | "allowedLosses"> {
+export interface RunsJob extends SystemReference, Pick<SearchJob, "config" | "properties" | "allowedLosses"> {
   /** Whether the model remembers what notices need. */
   readonly isWatched: boolean
   /** The goal to look for, instead of a violated property. */
@@ -33,7 +44,7 @@ export interface RunsJob extends Pick<SearchJob, "system" | "config" | "properti
 }
 
 /** A job for the other threads of the strategy `mixed`. */
-export interface PlanJob extends Pick<SearchJob, "system"> {
+export interface PlanJob extends SystemReference {
   readonly plan: PlanData
 }
 

@@ -6,6 +6,7 @@ import type { SearchCrew } from "../mixed/schedule.ts"
 import type { JobResult } from "../mixed/work.ts"
 import type { CheckOptions } from "../options.ts"
 import type { PlanJob, RunsJob } from "./jobs.ts"
+import { referToSystem } from "./jobs.ts"
 import { newThreadCount } from "./thread-count.ts"
 
 /** The threads of the random runs of one check. */
@@ -78,7 +79,7 @@ export function newJobCrew(host: Host, request: CheckOptions, { system, ...plan 
     isFree(jobs) {
       const threads = members.length > 0 ? 1 : threadsFor(jobs)
       if (threads > 1)
-        members = startThreads(host, request, { system: system.name, plan }, threads).map((port) => ({
+        members = startThreads(host, request, { ...referToSystem(system), plan }, threads).map((port) => ({
           port,
           queued: 0,
         }))

@@ -1,0 +1,45 @@
+import { noDeadlockIn, type Property } from "../../engine/index.ts"
+import { commandLine } from "../../support/command-line.ts"
+import { refusal } from "../../support/problem.ts"
+import { listed } from "../../support/text.ts"
+import { type SpecDocument } from "../../support/yaml/document.ts"
+import { replacedRules } from "../spec/extension.ts"
+import { type Scenario } from "../spec/scenario.ts"
+import { propertiesByName, type System } from "../spec/system.ts"
+import { type TraceData } from "./trace.ts"
+
+/** The user's code that a trace of this property needs, or undefined if it needs none. */
+export function requiredModule(
+  { system, config }: Pick<Scenario, "system" | "config">,
+  property: string,
+): TraceData["module"] {
+  const { base = system, source } = system.extension ?? {}
+  const rules = [...replacedRules(system)]
+  const isOwn = [...propertiesByName(base, config), noDeadlockIn({})].every(({ name }) => name !== property)
+  if (rules.length === 0 && !isOwn) return undefined
+  return { ...(source && { file: source.file }), rules, properties: isOwn ? [property] : [] }
+}
+
+/** Fails with BAD_TRACE if a trace needs code that the system lacks. The file that a trace names is only a hint, and is never loaded. */
+export function checkRequiredModule(
+  document: SpecDocument,
+  { module }: TraceData,
+  system: System,
+  known: readonly Property<object>[],
+): void {
+  if (module === undefined) return
+  const { rules = [], properties = [], file = "FILE" } = module
+  const source = system.extension?.source
+  const missing = [
+    ...rules.filter((name) => !replacedRules(system).includes(name)).map((name) => `the rule ${name}`),
+    ...properties.filter((name) => known.every((one) => one.name !== name)).map((name) => `the property ${name}`),
+  ]
+  if (missing.length === 0) return
+  const lacking = source === undefined ? "" : `, which ${source.file} does not export`
+  const says = `module: this trace needs your code for ${listed(missing)}${lacking}. Pass ${commandLine("--module", file)} to replay. In a test, pass your rules and properties to assertTraces`
+  throw refusal("BAD_TRACE", document.file, [{ ...document.place(["module"], "key"), says }])
+}
+
+/** The arguments of `replay` for a saved trace. */
+export const replayArguments = ({ module }: TraceData, path: string): readonly string[] =>
+  module === undefined ? ["replay", path] : ["replay", path, "--module", module.file ?? "FILE"]

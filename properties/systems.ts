@@ -37,7 +37,7 @@ import { kip966Properties } from "./published/kip-966/index.ts"
 import { kraftProperties } from "./published/kraft/index.ts"
 import { publishedTxnProperties } from "./published/transactions/index.ts"
 import { zabProperties } from "./published/zab/index.ts"
-import { brokerRules } from "./replaceable-rules.ts"
+import { rulesOfCluster, rulesOfKraft, rulesOfZooKeeper } from "./replaceable-rules.ts"
 import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
@@ -64,7 +64,7 @@ export const systems: readonly System[] = [
     knownSettings: [...settingsWithZooKeeper, ...settingsBeforeKip890, ...zooKeeperSettings("zookeeper.servers")],
     newerFeatures,
     model: cluster,
-    replaceableRules: brokerRules,
+    replaceableRules: rulesOfCluster,
     assumes: javaClients,
     revision: () => 8,
     notes: notesOnTiming,
@@ -77,13 +77,13 @@ export const systems: readonly System[] = [
         ["zookeeper", "fetches"],
       ]),
     ...byNeeds(
-      (config) => [
-        ...zooKeeperPropertiesOf(config.zookeeper),
+      (config, rules) => [
+        ...zooKeeperPropertiesOf(config.zookeeper, rules),
         ...kafkaProperties,
         ...noticesFor(config),
-        ...expectationsOf(config, cluster),
+        ...expectationsOf(config, (probing) => cluster(probing, rules)),
         ...administrationProperties,
-        ...transactionsOnReplicas(clusterTransactions(config)),
+        ...transactionsOnReplicas(clusterTransactions(config, rules)),
       ],
       needsOfCluster,
     ),
@@ -101,7 +101,7 @@ export const systems: readonly System[] = [
     newerFeatures,
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
-    replaceableRules: brokerRules,
+    replaceableRules: rulesOfKraft,
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
     revision: () => 8,
@@ -116,10 +116,10 @@ export const systems: readonly System[] = [
         ["fetches", "elections"],
       ]),
     ...byNeeds(
-      (config) => [
+      (config, rules) => [
         ...kraftClusterProperties(config),
-        ...expectationsOf(config, kraftCluster),
-        ...transactionsOnReplicas(kraftTransactions(config)),
+        ...expectationsOf(config, (probing) => kraftCluster(probing, rules)),
+        ...transactionsOnReplicas(kraftTransactions(config, rules)),
       ],
       needsOfKraft,
     ),
@@ -132,6 +132,7 @@ export const systems: readonly System[] = [
     profileAt: ["zookeeper"],
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
+    replaceableRules: rulesOfZooKeeper,
     revision: (config) => (config?.zookeeper.grain === "server" ? 4 : config?.zookeeper.grain === "zab" ? 1 : 0),
     storedTraces: ensembleFitting,
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
@@ -140,7 +141,10 @@ export const systems: readonly System[] = [
       config?.zookeeper.grain === "zab"
         ? { work: { timeouts: 2 }, about: "with timeouts, and elections in one step" }
         : undefined,
-    ...byNeeds(({ zookeeper }) => [...zooKeeperPropertiesOf(zookeeper), ...notGuaranteed], needsOfZooKeeper),
+    ...byNeeds(
+      ({ zookeeper }, rules) => [...zooKeeperPropertiesOf(zookeeper, rules), ...notGuaranteed],
+      needsOfZooKeeper,
+    ),
   }),
   system({
     name: "transactions",

@@ -1,4 +1,5 @@
 import type { Property } from "../../src/engine/index.ts"
+import type { Rules } from "../../src/model/rules.ts"
 
 /** What a configuration must have, so that a search checks a property or requires a goal. */
 export interface Need<Config> {
@@ -13,24 +14,24 @@ export type Needs<Config> = Readonly<Record<string, Need<Config>>>
 export const need = <Config>(says: string, isMet: (config: Config) => boolean): Need<Config> => ({ says, isMet })
 
 interface Divided<Config, S> {
-  properties(config: Config): readonly Property<S>[]
-  unpromised(config: Config): readonly Property<S>[]
+  properties(config: Config, rules?: Rules): readonly Property<S>[]
+  unpromised(config: Config, rules?: Rules): readonly Property<S>[]
   needOf(property: string): string | undefined
 }
 
 /** Divides the properties of a system: `check` includes those whose need is met, and the others only on request. */
 export function byNeeds<Config, S extends object>(
-  all: (config: Config) => readonly Property<S>[],
+  all: (config: Config, rules: Rules) => readonly Property<S>[],
   needs: Needs<Config>,
 ): Divided<Config, S> {
-  function where(isMet: boolean, given: Config): readonly Property<S>[] {
+  function where(isMet: boolean, given: Config, rules: Rules = {}): readonly Property<S>[] {
     // Needs remember what they have read of an object, and a caller may have changed its own since.
     const config = { ...given }
-    return all(given).filter(({ name }) => (needs[name]?.isMet(config) ?? true) === isMet)
+    return all(given, rules).filter(({ name }) => (needs[name]?.isMet(config) ?? true) === isMet)
   }
   return {
-    properties: (config) => where(true, config),
-    unpromised: (config) => where(false, config),
+    properties: (config, rules) => where(true, config, rules),
+    unpromised: (config, rules) => where(false, config, rules),
     needOf: (name) => needs[name]?.says,
   }
 }

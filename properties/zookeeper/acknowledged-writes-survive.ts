@@ -1,3 +1,4 @@
+import type { Where } from "../../src/engine/index.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
 import { areEnough, epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 import { hasOrWrites, isBesideCommits, newlyCommitted } from "./committed.ts"
@@ -21,15 +22,26 @@ export const acknowledgedWritesSurvive = alwaysNext<ZooKeeperState>({
     for (const { zxid, holders } of newlyCommitted(before, after))
       if (!areEnough(after.servers, "majority", (id) => holders.includes(id)))
         return { what: "not on a majority", zxid, holders: holders.length }
-    for (const [id, server] of Object.entries(after.servers)) {
-      if (!server.up || !leads(before, after, Number(id))) continue
-      for (const zxid of [after.history.zkCompacted, ...after.history.zkCommitted])
-        if (epochOf(zxid) <= server.currentEpoch && !hasOrWrites(after, Number(id), server, zxid))
-          return { what: "a leader is without it", leader: Number(id), zxid }
-    }
-    return null
+    return leaderWithoutWrite(before, after)
   },
 })
+
+/** The same guarantee where a user's rules define the quorums. */
+export const writesSurviveWithAnyQuorum: typeof acknowledgedWritesSurvive = {
+  ...acknowledgedWritesSurvive,
+  says: "Every later leader has every acknowledged write",
+  broken: leaderWithoutWrite,
+}
+
+function leaderWithoutWrite(before: ZooKeeperState, after: ZooKeeperState): Where | null {
+  for (const [id, server] of Object.entries(after.servers)) {
+    if (!server.up || !leads(before, after, Number(id))) continue
+    for (const zxid of [after.history.zkCompacted, ...after.history.zkCommitted])
+      if (epochOf(zxid) <= server.currentEpoch && !hasOrWrites(after, Number(id), server, zxid))
+        return { what: "a leader is without it", leader: Number(id), zxid }
+  }
+  return null
+}
 
 /**
  * A leader is checked while it serves, and once before that, when a quorum has accepted its epoch. From then on no

@@ -1,6 +1,8 @@
 import type { Property } from "../../src/engine/property.ts"
+import type { Rules } from "../../src/model/rules.ts"
 import type { ZooKeeperBehaviour, ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { acknowledgedWritesSurvive } from "./acknowledged-writes-survive.ts"
+import { replacesZabQuorum } from "../../src/model/zookeeper/quorums.ts"
+import { acknowledgedWritesSurvive, writesSurviveWithAnyQuorum } from "./acknowledged-writes-survive.ts"
 import { appliedTransactionsAreLogged } from "./applied-transactions-are-logged.ts"
 import { clientsNeverGoBack } from "./clients-never-go-back.ts"
 import { acknowledgedEpochsAreStored, epochsArePromisedOnce, epochsBeginWithAMajority } from "./discovery.ts"
@@ -17,7 +19,7 @@ import {
 import { leadersAreJoinedWhenHeard } from "./leaders-are-joined-when-heard.ts"
 import { leadersAreVotedFor } from "./leaders-are-voted-for.ts"
 import { messagesAreLegal } from "./messages-are-legal.ts"
-import { noSplitBrainInZooKeeper } from "./no-split-brain-in-zookeeper.ts"
+import { noSplitBrainInZooKeeper, noSplitBrainWithAnyQuorum } from "./no-split-brain-in-zookeeper.ts"
 import { proposalsAreSettled } from "./proposals-are-settled.ts"
 import { proposedEpochsAreNew } from "./proposed-epochs-are-new.ts"
 import { rememberedTransactionsHaveNoGaps } from "./remembered-transactions-have-no-gaps.ts"
@@ -59,11 +61,17 @@ export const zooKeeperProperties: readonly Property<ZooKeeperState>[] = [
   anOldLeaderLingers,
 ]
 
+const withAnyQuorum = zooKeeperProperties.map(
+  (property) =>
+    [noSplitBrainWithAnyQuorum, writesSurviveWithAnyQuorum].find(({ name }) => name === property.name) ?? property,
+)
+
 /** The same, with more properties and goals for the finer levels of detail. */
-export const zooKeeperPropertiesOf = ({
-  grain,
-}: Pick<ZooKeeperBehaviour, "grain">): readonly Property<ZooKeeperState>[] => [
-  ...zooKeeperProperties,
+export const zooKeeperPropertiesOf = (
+  { grain }: Pick<ZooKeeperBehaviour, "grain">,
+  rules?: Rules,
+): readonly Property<ZooKeeperState>[] => [
+  ...(replacesZabQuorum(rules) ? withAnyQuorum : zooKeeperProperties),
   ...(grain === "atomic" ? [] : [epochsArePromisedOnce, epochsBeginWithAMajority, acknowledgedEpochsAreStored]),
   ...(grain === "server" ? serverGoals : grain === "zab" ? zabGoals : []),
 ]

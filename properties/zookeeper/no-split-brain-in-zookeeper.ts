@@ -20,11 +20,18 @@ export const noSplitBrainInZooKeeper = alwaysNext<ZooKeeperState>({
   ],
   broken: (before, after) => {
     if (isBesideCommits(before, after)) return null
-    return badElection(before, after) ?? badCommit(before, after)
+    return badElection(before, after, isMajority) ?? badCommit(before, after)
   },
 })
 
-function badElection(before: ZooKeeperState, after: ZooKeeperState): Where | null {
+/** The same guarantee where a user's rules define the quorums. */
+export const noSplitBrainWithAnyQuorum: typeof noSplitBrainInZooKeeper = {
+  ...noSplitBrainInZooKeeper,
+  says: "Each ZooKeeper epoch has at most one leader",
+  broken: (before, after) => badElection(before, after, () => true),
+}
+
+function badElection(before: ZooKeeperState, after: ZooKeeperState, isQuorum: typeof isMajority): Where | null {
   for (const [key, server] of Object.entries(after.servers)) {
     const id = Number(key)
     if (server.role !== "leading" || before.servers[id]?.role === "leading") continue
@@ -32,7 +39,7 @@ function badElection(before: ZooKeeperState, after: ZooKeeperState): Where | nul
     const rival = rivalOf(before, after, id, epoch)
     if (rival !== undefined) return { what: "two leaders in an epoch", leader: id, epoch, rival }
     const voters = [id, ...followersOf(after, id)]
-    if (!isMajority(after, voters)) return { what: "a minority elects", leader: id, voters: voters.length }
+    if (!isQuorum(after, voters)) return { what: "a minority elects", leader: id, voters: voters.length }
   }
   return null
 }

@@ -36,7 +36,7 @@ export function applyRule<Name extends keyof Rules>(
   if (valid.includes(result) || result === original(input)) return result
   throw new QuorateError(
     "BAD_MODEL",
-    `the rule ${name} returned ${show(result)}, but must return one of ${valid.map(show).join(", ")}. Its input was ${show(input)}`,
+    `rule ${name}: it returned ${show(result)}, but must return one of ${valid.map(show).join(", ")}. Its input was ${show(input)}`,
   )
 }
 

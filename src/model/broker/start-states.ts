@@ -1,6 +1,8 @@
 import type { Draft } from "immer"
 import { heal } from "../../engine/healing.ts"
 import { changed, initialState, type Model } from "../../engine/index.ts"
+import { errorWithRules, hasRules } from "../blame-rules.ts"
+import type { Rules } from "../rules.ts"
 import { freshBroker } from "./actions/brokers/lifecycle.ts"
 import type { BrokerId, DataPlane } from "./state.ts"
 
@@ -26,10 +28,15 @@ export function withExpiredMetadata<S extends DataPlane>(state: S): S {
   })
 }
 
-function atRest<S extends DataPlane>(model: Model<S>, from: S): S {
-  const settled = heal(model, from, settlingStepsMax).state
-  const expired = withExpiredMetadata(settled)
-  return expired === settled ? settled : heal(model, expired, settlingStepsMax).state
+function atRest<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S {
+  const { state, settled, steps } = heal(model, from, settlingStepsMax)
+  if (!settled && hasRules(rules))
+    throw errorWithRules(
+      rules,
+      `the cluster never finishes starting, even without faults: ${steps.at(-1)?.action} still happens after ${steps.length} steps. Set start=cold to see such a run`,
+    )
+  const expired = withExpiredMetadata(state)
+  return expired === state ? state : heal(model, expired, settlingStepsMax).state
 }
 
 /**
@@ -39,16 +46,17 @@ function atRest<S extends DataPlane>(model: Model<S>, from: S): S {
 export function startState<S extends DataPlane>(
   start: Start,
   cold: Model<S>,
+  rules: Rules,
   startBroker: (draft: Draft<S>, broker: BrokerId) => void,
   forgetBroker: (draft: Draft<S>, broker: BrokerId) => void = () => {},
 ): S {
   if (start === "cold") return initialState(cold)
-  if (start === "settled") return atRest(cold, initialState(cold))
+  if (start === "settled") return atRest(cold, rules, initialState(cold))
   const others = changed(initialState(cold), (draft) => {
     const brokers: Record<BrokerId, unknown> = draft.brokers
     brokers[1] = { ...freshBroker(), status: "absent" }
     forgetBroker(draft, 1)
   })
-  const returning = changed(atRest(cold, others), (draft) => startBroker(draft, 1))
-  return start === "returning" ? returning : atRest(cold, returning)
+  const returning = changed(atRest(cold, rules, others), (draft) => startBroker(draft, 1))
+  return start === "returning" ? returning : atRest(cold, rules, returning)
 }

@@ -1,4 +1,5 @@
 import type { Components, Model } from "../../engine/model.ts"
+import { blameRules } from "../blame-rules.ts"
 import {
   brokerProcess,
   clientProcess,
@@ -113,14 +114,14 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
     initial: changesStaticVoters(config.kraft, listed(config.budgets)) ? withoutRunningSpares(started) : started,
     actions,
     symmetry: { none: noSymmetry },
-    story: kraftStory(voters.length > 0),
+    story: kraftStory(voters.length > 0, rules),
   }
-  const cold = withTransactions(plain, kafka, kraftTransactions(config, rules))
+  const cold = blameRules(withTransactions(plain, kafka, kraftTransactions(config, rules)), rules)
   const prompt = promptFrom(
     [...config.prompt.flatMap((kind) => promptActions[kind]), ...promptDiskReports(config)],
     cold,
   )
-  const initial = startState(config.start, beforeInput(cold), startBroker)
+  const initial = startState(config.start, beforeInput(cold), rules, startBroker)
   return withTiming({ ...cold, initial }, prompt, config.late)
 }
 

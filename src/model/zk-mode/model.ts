@@ -1,5 +1,6 @@
 import type { Draft } from "immer"
 import type { Components, Model } from "../../engine/model.ts"
+import { blameRules } from "../blame-rules.ts"
 import {
   type BrokerId,
   brokerProcess,
@@ -79,9 +80,9 @@ export function cluster(config: ClusterConfig, rules: Rules = {}): Model<Cluster
     symmetry: { none: noSymmetry },
     story: clusterStory,
   }
-  const cold = withTransactions(plain, kafka, clusterTransactions(config, rules))
+  const cold = blameRules(withTransactions(plain, kafka, clusterTransactions(config, rules)), rules)
   const prompt = promptOf(config, cold)
-  const initial = startState(config.start, beforeInput(cold), startBroker, forgetClient)
+  const initial = startState(config.start, beforeInput(cold), rules, startBroker, forgetClient)
   return withTiming({ ...cold, initial }, prompt, config.late)
 }
 
@@ -94,7 +95,7 @@ function actionsOf(
   kafka: ZkKafka,
 ): Model<ClusterState>["actions"] {
   const { servers, ...behaviour } = zookeeper
-  const ensemble = { servers, clients: kafka.brokers.map(brokerProcess), behaviour }
+  const ensemble = { servers, clients: kafka.brokers.map(brokerProcess), behaviour, replacedRules: kafka.replacedRules }
   const links = linksOf(servers + behaviour.observers, kafka).map(ends)
   const channels = [
     ...zooKeeperChannelKeys,

@@ -1,5 +1,6 @@
 import { subsets } from "../member-lists.ts"
 import type { ProcessName } from "../network/state.ts"
+import type { Rules } from "../rules.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
 import { seatsOf } from "./groups.ts"
 import { areEnough, mayLead, type Seated } from "./quorums.ts"
@@ -10,6 +11,7 @@ export interface Ensemble {
   readonly servers: number
   readonly clients: readonly ProcessName[]
   readonly behaviour: ZooKeeperBehaviour
+  readonly replacedRules?: Rules
   /** Whether each server has a list of members of its own. Then any number of servers can be a quorum. */
   readonly hasOwnLists?: boolean
 }
@@ -33,15 +35,16 @@ export function seatedIn({ servers, behaviour }: Pick<Ensemble, "servers" | "beh
   return seated
 }
 
-/** Every possible leader with every set of voters that can elect it. */
-export function elections({ servers, behaviour, hasOwnLists }: Ensemble): readonly ElectionResult[] {
+/** Every possible leader with every set of voters that can elect it. With own lists or a replaced quorum, the guard decides that. */
+export function elections({ servers, behaviour, hasOwnLists, replacedRules }: Ensemble): readonly ElectionResult[] {
+  const isAnySet = hasOwnLists || replacedRules?.zabElectionQuorum !== undefined
   const seated = seatedIn({ servers, behaviour })
   return serverIds(servers)
     .filter((leader) => mayLead(seated, leader))
     .flatMap((leader) =>
       subsets(serverIds(servers))
         .filter((voters) => voters.includes(leader))
-        .filter((voters) => hasOwnLists || areEnough(seated, behaviour.electionQuorum, (id) => voters.includes(id)))
+        .filter((voters) => isAnySet || areEnough(seated, behaviour.electionQuorum, (id) => voters.includes(id)))
         .map((voters) => ({ leader, voters })),
     )
 }

@@ -2,7 +2,8 @@ import { derived } from "../../engine/derived.ts"
 import { memoizeOne } from "../memoized.ts"
 import { connected } from "../network/channels.ts"
 import type { Share } from "../quorum/index.ts"
-import { areEnoughFor } from "./quorums.ts"
+import type { Rules } from "../rules.ts"
+import { hasQuorum, keepsQuorum, type QuorumRules } from "./quorums.ts"
 import { lastLogged } from "./servers.ts"
 import { serverProcess, type ZooKeeperView } from "./state.ts"
 
@@ -34,20 +35,26 @@ export function leaderFor(state: ZooKeeperView, id: number): number | null {
   return server.leader !== null && isInTouch(state, id, server.leader) ? server.leader : null
 }
 
-/** Whether a leader and the followers that it is in touch with make a quorum. */
-export const isSupported = (state: ZooKeeperView, leaderId: number, kind: Share): boolean =>
-  areEnoughFor(state.servers, leaderId, kind, (id) => id === leaderId || isInTouch(state, id, leaderId))
+/** Whether a leader is in touch with enough followers to stay. */
+export const isSupported = (state: ZooKeeperView, leaderId: number, rules: QuorumRules): boolean =>
+  keepsQuorum(rules, state.servers, leaderId, (id) => id === leaderId || isInTouch(state, id, leaderId))
+
+/** Whether a leader is in touch with enough followers to commit. */
+export const canCommit = (state: ZooKeeperView, leaderId: number, rules: QuorumRules): boolean =>
+  hasQuorum(rules, "writeQuorum", state.servers, leaderId, (id) => id === leaderId || isInTouch(state, id, leaderId))
 
 /** The leader with a quorum behind it, or null. A wrong quorum can allow two; then the one of the later epoch. */
-export const leaderServer = (state: ZooKeeperView, kind: Share = "majority"): number | null => leaderBy(kind)(state)
+export const leaderServer = (state: ZooKeeperView, kind: Share = "majority", rules?: Rules): number | null =>
+  rules?.zabCommitQuorum ? findLeader(state, kind, rules) : leaderBy(kind)(state)
 
 const leaderBy = memoizeOne((kind: Share) => derived((state: ZooKeeperView) => findLeader(state, kind)))
 
-function findLeader(state: ZooKeeperView, kind: Share): number | null {
+function findLeader(state: ZooKeeperView, kind: Share, replacedRules?: Rules): number | null {
+  const rules = { behaviour: { electionQuorum: kind, writeQuorum: kind }, replacedRules }
   let found: number | null = null
   for (let id = 1; state.servers[id] !== undefined; id += 1) {
     const server = state.servers[id]
-    if (!server?.up || server.role !== "leading" || !isSupported(state, id, kind)) continue
+    if (!server?.up || server.role !== "leading" || !canCommit(state, id, rules)) continue
     if (found === null || server.currentEpoch > (state.servers[found]?.currentEpoch ?? 0)) found = id
   }
   return found

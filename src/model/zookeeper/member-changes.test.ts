@@ -7,6 +7,8 @@ import { isSupported } from "./leaders.ts"
 import { zooKeeper } from "./model.ts"
 import { areEnough } from "./quorums.ts"
 
+const byMajority = { behaviour: { electionQuorum: "majority", writeQuorum: "majority" } } as const
+
 const budgets = { memberChanges: 5, cuts: 1, serverCrashes: 2 }
 const five = [1, 2, 3, 4, 5]
 const growing = zooKeeper(zooKeeperConfig.parse({ newMembers: five, clients: 0, budgets }))
@@ -25,7 +27,7 @@ test("a new server starts only with the new list, and nobody misses it before", 
 test("a majority of the new list elects a leader while one of the old list still has its own", () => {
   const before = run(growing, growing.initial, restart(4), restart(5), restart(1))
   const after = run(growing, before, elect(1, 1, 4, 5))
-  expect([1, 3].map((leader) => isSupported(after, leader, "majority"))).toEqual([true, true])
+  expect([1, 3].map((leader) => isSupported(after, leader, byMajority))).toEqual([true, true])
   const [action, choice] = elect(1, 1, 4, 5)
   expect(noSplitBrainInZooKeeper.broken(before, after, { action, choice })).toMatchObject({ what: "a minority elects" })
 })
@@ -45,7 +47,7 @@ test("a server joins a leader only if a majority of its own list is with that le
 test("a leader does not count a follower that it does not list", () => {
   const joined = run(growing, growing.initial, restart(4), join(4))
   const left = run(growing, joined, ["CrashServer", { server: 1 }], ["CrashServer", { server: 2 }])
-  expect(isSupported(left, 3, "majority")).toBe(false)
+  expect(isSupported(left, 3, byMajority)).toBe(false)
 })
 
 test("a server neither joins nor elects one that it does not list", () => {

@@ -1,8 +1,10 @@
 import type { Model } from "../../engine/model.ts"
+import { blameRules } from "../blame-rules.ts"
 import { affords, listed, withAftermath } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, ends, type ProcessName } from "../network/state.ts"
+import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { type Ensemble, zooKeeperActions } from "./actions.ts"
 import { breakConnection, freshClient } from "./client/connection.ts"
@@ -35,12 +37,16 @@ import { clientsAreAlike } from "./symmetry.ts"
  * @example
  * const model = zooKeeper(zooKeeperConfig.parse({ servers: 5 }))
  */
-export function zooKeeper(config: ZooKeeperConfig = zooKeeperConfig.parse({})): Model<ZooKeeperState> {
+export function zooKeeper(
+  config: ZooKeeperConfig = zooKeeperConfig.parse({}),
+  rules: Rules = {},
+): Model<ZooKeeperState> {
   const clients: readonly ProcessName[] = Array.from({ length: config.clients }, (_, i) => `client${i + 1}`)
   const ensemble: Ensemble = {
     servers: votersIn(config),
     clients,
     behaviour: config.zookeeper,
+    replacedRules: rules,
     hasOwnLists: hasOwnLists(config),
   }
   const { observers } = config.zookeeper
@@ -86,7 +92,7 @@ export function zooKeeper(config: ZooKeeperConfig = zooKeeperConfig.parse({})): 
     healLink<ZooKeeperState>({ links }),
     cutLink<ZooKeeperState>(network),
   ]
-  return {
+  const model: Model<ZooKeeperState> = {
     name: "zookeeper",
     components: zooKeeperComponents,
     initial: withNewServers(attached(initial, config.attachedTo, sessions), config.servers, config.newServers),
@@ -97,6 +103,7 @@ export function zooKeeper(config: ZooKeeperConfig = zooKeeperConfig.parse({})): 
     symmetry: config.sites === undefined ? [clientsAreAlike(clients)] : { none: "sites tell processes apart" },
     story: ensembleStory({ called: "server", detail: "transactions" }),
   }
+  return blameRules(model, rules)
 }
 
 /** One session for each client, opened before the first epoch. */

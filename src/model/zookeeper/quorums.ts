@@ -1,4 +1,6 @@
+import { applyRule } from "../apply-rule.ts"
 import { isHierarchicalQuorum, majority, type Share, type WeighedVoter } from "../quorum/index.ts"
+import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"
 import { ensembleSize, type Server } from "./state.ts"
 
@@ -22,10 +24,60 @@ export function areEnough(servers: Seated, kind: Share, isMember: (id: number) =
 }
 
 /** The same as one server counts them: by its own list of members, if it has one (rule zookeeper.member-lists). */
-export function areEnoughFor(servers: Seated, id: number, kind: Share, isMember: (id: number) => boolean): boolean {
+function areEnoughFor(servers: Seated, id: number, kind: Share, isMember: (id: number) => boolean): boolean {
   const list = servers[id]?.members
   if (list === undefined) return areEnough(servers, kind, isMember)
   return list.filter(isMember).length >= quorumSize(kind, list.length)
+}
+
+/** The two decisions that need a quorum, by the names of their choices. */
+export type QuorumKind = "electionQuorum" | "writeQuorum"
+
+/** What counts as a quorum in an ensemble. */
+export interface QuorumRules {
+  readonly behaviour: Readonly<Record<QuorumKind, Share>>
+  readonly replacedRules?: Rules | undefined
+}
+
+/** Whether some servers can elect a leader or commit its transaction, as the server `countedBy` sees it. */
+export function hasQuorum(
+  { behaviour, replacedRules }: QuorumRules,
+  kind: QuorumKind,
+  servers: Seated,
+  leader: number,
+  isMember: (id: number) => boolean,
+  countedBy = leader,
+): boolean {
+  const share = behaviour[kind]
+  const rule = kind === "electionQuorum" ? replacedRules?.zabElectionQuorum : replacedRules?.zabCommitQuorum
+  if (rule === undefined) return areEnoughFor(servers, countedBy, share, isMember)
+  const voters = [...(servers[countedBy]?.members ?? upTo(ensembleSize(servers)))]
+  const members = voters.filter(isMember)
+  function original(all: readonly number[], some: readonly number[]): boolean {
+    const seated = servers[1]?.seat === undefined ? { [countedBy]: { members: all } } : servers
+    return areEnoughFor(seated, countedBy, share, (id) => some.includes(id))
+  }
+  if (kind === "writeQuorum")
+    return applyRule(replacedRules, "zabCommitQuorum", { leader, voters, acks: members }, (given) =>
+      original(given.voters, given.acks),
+    )
+  return applyRule(replacedRules, "zabElectionQuorum", { candidate: leader, voters, votes: members }, (given) =>
+    original(given.voters, given.votes),
+  )
+}
+
+export const replacesZabQuorum = (rules: Rules | undefined): boolean =>
+  rules?.zabElectionQuorum !== undefined || rules?.zabCommitQuorum !== undefined
+
+/** Whether an established leader has enough followers to stay. Where a user's two quorums differ, either one is enough. */
+export function keepsQuorum(
+  rules: QuorumRules,
+  servers: Seated,
+  leader: number,
+  isMember: (id: number) => boolean,
+): boolean {
+  if (hasQuorum(rules, "electionQuorum", servers, leader, isMember)) return true
+  return replacesZabQuorum(rules.replacedRules) && hasQuorum(rules, "writeQuorum", servers, leader, isMember)
 }
 
 /** Where lists differ, some servers are a quorum if they can elect one of them, and the rest cannot. */

@@ -40,8 +40,8 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
     cites,
     choices: pairs,
     guard: (state, { from, to }) =>
-      isUnasked(state, from, to) &&
-      isFirst(state, from) &&
+      isUnasked(kraft, state, from, to) &&
+      isFirst(kraft, state, from) &&
       carries(state.links, controllerName(from), controllerName(to)) &&
       (connected(state.links, controllerName(from), controllerName(to)) || changesByVote(kraft, state, from, to)),
     effect: (draft, { from, to }) => exchangeVote(kraft, draft, from, to),

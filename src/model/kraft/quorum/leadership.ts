@@ -4,7 +4,8 @@ import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion, versionAt } from "../metadata-log.ts"
 import type { ActiveController, KraftCluster, Version } from "../state.ts"
 import { listedKey } from "./directories.ts"
-import { lastOf, logOf, majorityOf, noAnswers, type Voter, type VoterId, votersOf } from "./voters.ts"
+import { isCommitQuorum } from "./quorums.ts"
+import { lastOf, logOf, noAnswers, type Voter, type VoterId, votersOf } from "./voters.ts"
 
 /** Changes a controller. If it was the newest leader, it leads no longer. */
 export function change(draft: Draft<KraftCluster>, id: VoterId, to: Partial<Voter>): void {
@@ -78,9 +79,11 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const voters = votersOf(draft, id)
   const counted = countsRemovedLeader(kraft) && !voters.includes(id) ? [...voters, id] : voters
   const newest = newestVersion(draft)
-  const reached = counted
-    .map((other) => (other === id ? newest.offset : (ends[listedKey(newest, other)] ?? -1)))
-    .sort((a, b) => b - a)[majorityOf(voters) - 1]
+  const offsets = counted.map((other) => (other === id ? newest.offset : (ends[listedKey(newest, other)] ?? -1)))
+  const holdersOf = (offset: number) => counted.filter((_, index) => (offsets[index] as number) >= offset)
+  const reached = offsets
+    .toSorted((a, b) => b - a)
+    .find((offset) => isCommitQuorum(kraft, id, voters, holdersOf(offset)))
   const first = metadataLog.versions.find((version) => version.epoch === epoch)
   if (reached === undefined || first === undefined) return
   const hasOwn = reached >= first.offset

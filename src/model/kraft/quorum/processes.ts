@@ -17,17 +17,8 @@ import {
   staysActive,
   withoutElectionState,
 } from "./processes.variants.ts"
-import {
-  lists,
-  majorityOf,
-  type OneVoter,
-  type Quorum,
-  reach,
-  type Voter,
-  type VoterId,
-  voterIn,
-  votersOf,
-} from "./voters.ts"
+import { isCommitQuorum, isElectionQuorum } from "./quorums.ts"
+import { lists, type OneVoter, type Quorum, reach, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** Controllers crash and restart, and leaders resign. */
 export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
@@ -167,5 +158,8 @@ function isLeftAlone(kraft: Kraft, state: Quorum, id: VoterId): boolean {
     (other) =>
       reachesVoter(state, id, other) && voterIn(state, other).epoch <= epoch && voterIn(state, other).joining === null,
   )
-  return left.length < majorityOf(voters)
+  // Where the two quorums differ, a leader that would be elected again stays too.
+  return (
+    !isCommitQuorum(kraft, id, voters, left) && !isElectionQuorum(kraft, id, voters, (other) => left.includes(other))
+  )
 }

@@ -5,6 +5,7 @@ import { newestVersion } from "../metadata-log.ts"
 import type { KraftCluster, Version } from "../state.ts"
 import { ownKey } from "./directories.ts"
 import { advance } from "./leadership.ts"
+import { isCommitQuorum } from "./quorums.ts"
 import {
   isSameVersion,
   lastOf,
@@ -58,15 +59,16 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       if (draft.controller.voter === leader) advance(kraft, draft)
     },
   })
-  /** A voter without others needs nobody to commit its records. */
+  /** A leader that is a quorum on its own needs nobody to commit its records. */
   const commitAlone = action<KraftCluster>("CommitAlone", {
     kind: "protocol",
     cites: ["kraft.quorum-commit", "kraft.sole-voter"],
     guard(state) {
-      const { controller, metadataLog } = state
-      const newest = newestVersion(state)
-      const isAlone = controller.voter != null && String(votersOf(state, controller.voter)) === String(controller.voter)
-      return isAlone && newest.offset > metadataLog.committed
+      const leader = state.controller.voter
+      if (leader == null) return false
+      const voters = votersOf(state, leader)
+      if (!voters.includes(leader) || newestVersion(state).offset <= state.metadataLog.committed) return false
+      return isCommitQuorum(kraft, leader, voters, [leader])
     },
     effect(draft) {
       const leader = draft.quorum[draft.controller.voter ?? 0] as Draft<Voter>

@@ -49,16 +49,20 @@ const deeds: Deeds = {
   LeaveEpoch: [voter, "leaves its epoch", "minor"],
   AnnounceLeader: ["controller {from}", "announces the leader to controller {to}", "minor"],
   FetchMetadataLog: [voter, "fetches metadata", "minor"],
-  CommitAlone: ["the only voter", "commits its metadata", "minor"],
+  CommitAlone: ["the quorum leader", "commits its metadata alone", "minor"],
 }
 
 const votersIn = ({ quorum }: KraftCluster): readonly (readonly [VoterId, Voter])[] =>
   Object.entries(quorum).map(([id, one]) => [Number(id), one])
 
+/** Why nobody is elected. It counts majorities, so it does not apply to a user's rules for elections. */
+export const electionStory: StoryPart<KraftCluster> = {
+  reasons: (state, _where, _property, isHealed) => (isHealed ? stuckElection(state) : []),
+}
+
 /** The controllers of the quorum, if they take steps of their own. */
 export const quorumStory: StoryPart<KraftCluster> = {
   summary,
-  reasons: (state, _where, _property, isHealed) => (isHealed ? stuckElection(state) : []),
   legend: "@4: the metadata ends at offset 4.",
   happenings: (before, after, step, where) => [
     ...deedIn(deeds, step),

@@ -5,20 +5,10 @@
 
 import type { Kraft } from "../kraft.ts"
 import { hasListedDisk, reachesVoter } from "./directories.ts"
-import { hasLost } from "./vote.ts"
+import { isElectionQuorum } from "./quorums.ts"
+import { hasLost, wouldSupport } from "./vote.ts"
 import { skipsPreVote, standsAsObserver, standsUntilRemoved } from "./vote.variants.ts"
-import {
-  isAsGood,
-  isStanding,
-  lastOf,
-  lists,
-  majorityOf,
-  type Quorum,
-  reach,
-  type VoterId,
-  voterIn,
-  votersOf,
-} from "./voters.ts"
+import { isStanding, lists, type Quorum, reach, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** A controller can stand if its own log lists it as a voter, and it has not led this epoch. */
 export function canStand(kraft: Kraft, state: Quorum, id: VoterId): boolean {
@@ -33,33 +23,33 @@ export function canStand(kraft: Kraft, state: Quorum, id: VoterId): boolean {
  * random time, so that one is the first: here it is one that can win.
  */
 export function isWithoutLeader(kraft: Kraft, state: Quorum, id: VoterId): boolean {
-  if (!canStand(kraft, state, id) || !isFirst(state, id)) return false
+  if (!canStand(kraft, state, id) || !isFirst(kraft, state, id)) return false
   const voter = voterIn(state, id)
   // To ask for pre-votes does no harm. Without them, a voter that cannot win would only end the epoch of others.
   if (voter.role === "follower" && !skipsPreVote(kraft)) return !isLed(state, id)
   // A voter that stands does not wait for responses of voters that it cannot reach.
-  if (isLed(state, id) || isAsking(state, id)) return false
+  if (isLed(state, id) || isAsking(kraft, state, id)) return false
   const voters = votersOf(state, id)
   const others = voters.filter((other) => other !== id && reachesVoter(state, id, other))
-  const supporters = others.filter((other) => isAsGood(lastOf(state, id), lastOf(state, other)) && !isLed(state, other))
+  const supporters = others.filter((other) => wouldSupport(kraft, state, other, id) && !isLed(state, other))
   return (
-    supporters.length + (voters.includes(id) ? 1 : 0) >= majorityOf(voters) &&
-    !inReach(state, id).some((other) => isAsking(state, other))
+    isElectionQuorum(kraft, id, voters, (other) => other === id || supporters.includes(other)) &&
+    !inReach(state, id).some((other) => isAsking(kraft, state, other))
   )
 }
 
 /** Whether a voter need not wait for another one that was elected, or that has begun to ask for votes. */
-export function isFirst(state: Quorum, id: VoterId): boolean {
+export function isFirst(kraft: Kraft, state: Quorum, id: VoterId): boolean {
   const { role: own, epoch, isEarly } = voterIn(state, id)
   if (own === "candidate" || isEarly) return true
   return !inReach(state, id).some((other) => {
     const { role, epoch: known } = voterIn(state, other)
-    return role === "leader" ? known >= epoch : role === "candidate" && isAsking(state, other)
+    return role === "leader" ? known >= epoch : role === "candidate" && isAsking(kraft, state, other)
   })
 }
 
 /** Whether a voter stands, and still needs the response of another one. */
-export const isUnasked = (state: Quorum, from: VoterId, to: VoterId): boolean => {
+export const isUnasked = (kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): boolean => {
   const { votes, refusals } = voterIn(state, from)
   return (
     isStanding(voterIn(state, from)) &&
@@ -69,13 +59,13 @@ export const isUnasked = (state: Quorum, from: VoterId, to: VoterId): boolean =>
     !refusals.includes(to) &&
     votersOf(state, from).includes(to) &&
     hasListedDisk(state, from, to) &&
-    !hasLost(state, from)
+    !hasLost(kraft, state, from)
   )
 }
 
 /** Whether a voter stands and can still ask somebody. */
-const isAsking = (state: Quorum, id: VoterId): boolean =>
-  votersOf(state, id).some((other) => other !== id && isUnasked(state, id, other) && reach(state, id, other))
+const isAsking = (kraft: Kraft, state: Quorum, id: VoterId): boolean =>
+  votersOf(state, id).some((other) => other !== id && isUnasked(kraft, state, id, other) && reach(state, id, other))
 
 /** All other controllers that reach one and list it. A removed one can still stand, and can ask the same voters. */
 const inReach = (state: Quorum, id: VoterId): readonly VoterId[] =>

@@ -1,14 +1,16 @@
 import type { Draft } from "immer"
+import { applyRule } from "../../apply-rule.ts"
 import { connected } from "../../network/channels.ts"
+import type { KraftVoteInput } from "../../rule-inputs.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { change, enterEpoch, follow, lead } from "./leadership.ts"
+import { isElectionQuorum } from "./quorums.ts"
 import { skipsPreVote, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
 import {
   controllerName,
   isAsGood,
   lastOf,
-  majorityOf,
   noAnswers,
   type Quorum,
   type Voter,
@@ -18,23 +20,64 @@ import {
 } from "./voters.ts"
 
 /**
- * Whether the controller `to` votes for `from`, once both are in the same epoch. The log of `from` must be at least as good
+ * Whether a controller votes for a candidate, once both are in the same epoch. The candidate's log must be at least as good
  * as its own: it ends in a later epoch, or in the same epoch and no earlier.
  *
  * A pre-vote binds nobody. A controller grants it unless it leads, or has fetched from its leader. A vote is binding: a
  * controller votes for one candidate in an epoch, and for none once it knows the leader.
  * Source: KafkaRaftClient.handleVoteRequest, QuorumState.canGrantVote.
  */
-function grants(kraft: Kraft, state: Quorum, to: VoterId, from: VoterId, isPreVote: boolean): boolean {
-  const voter = voterIn(state, to)
-  const isGood = votesForAnyLog(kraft) || isAsGood(lastOf(state, from), lastOf(state, to))
-  if (isPreVote) return isGood && !isContent(voter)
-  if (voter.role !== "unattached" && voter.role !== "prospective") return false
-  return voter.votedFor === null ? isGood && voter.leader === null : voter.votedFor === from
+function decideVote(kraft: Kraft, input: KraftVoteInput): boolean {
+  const { role, votedFor } = input
+  const isGood = votesForAnyLog(kraft) || hasGoodLog(input)
+  if (input.isPreVote) return isGood && role !== "leader" && !input.hasFetchedFromLeader
+  if (role !== "unattached" && role !== "prospective") return false
+  return votedFor === null ? isGood && input.leader === null : votedFor === input.candidate
 }
 
-/** A leader, and a follower that has fetched from its leader, say no to pre-votes. */
-const isContent = ({ role, hasFetched }: Voter): boolean => role === "leader" || (role === "follower" && hasFetched)
+const hasGoodLog = (input: KraftVoteInput): boolean => isAsGood(input.candidateLastRecord, input.lastRecord)
+
+function voteInput(state: Quorum, voter: VoterId, candidate: VoterId, isPreVote: boolean): KraftVoteInput {
+  const { epoch, role, votedFor, leader, hasFetched } = voterIn(state, voter)
+  const own = lastOf(state, voter)
+  const other = lastOf(state, candidate)
+  return {
+    voter,
+    candidate,
+    voters: [...votersOf(state, voter)],
+    epoch,
+    isPreVote,
+    role,
+    votedFor,
+    leader,
+    hasFetchedFromLeader: role === "follower" && hasFetched,
+    lastRecord: { epoch: own.epoch ?? 0, offset: own.offset },
+    candidateLastRecord: { epoch: other.epoch ?? 0, offset: other.offset },
+  }
+}
+
+const grants = (kraft: Kraft, state: Quorum, to: VoterId, from: VoterId, isPreVote: boolean): boolean =>
+  applyRule(kraft.rules.replaced, "kraftVote", voteInput(state, to, from, isPreVote), (given) =>
+    decideVote(kraft, given),
+  )
+
+/** Whether a controller that has no leader would support a candidate in the next election. */
+export function wouldSupport(kraft: Kraft, state: Quorum, to: VoterId, from: VoterId): boolean {
+  const { replaced } = kraft.rules
+  if (!replaced?.kraftVote) return isAsGood(lastOf(state, from), lastOf(state, to))
+  const now = voteInput(state, to, from, true)
+  const epoch = Math.max(now.epoch, voterIn(state, from).epoch)
+  const preVote: KraftVoteInput = {
+    ...now,
+    epoch,
+    role: "unattached",
+    votedFor: null,
+    leader: null,
+    hasFetchedFromLeader: false,
+  }
+  if (!skipsPreVote(kraft) && !applyRule(replaced, "kraftVote", preVote, hasGoodLog)) return false
+  return applyRule(replaced, "kraftVote", { ...preVote, epoch: epoch + 1, isPreVote: false }, hasGoodLog)
+}
 
 /** A request for a vote or a pre-vote, and its response. The controller in the earlier epoch first moves to the later one. */
 export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: VoterId, to: VoterId): void {
@@ -77,18 +120,17 @@ function becomeCandidate(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, 
 /** Counts the responses so far. A voter that has lost waits until it is time to stand again. */
 function count(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const { votes, role, isEarly } = voterIn(draft, id)
-  const voters = votersOf(draft, id)
-  const hasWon = votes.filter((voter) => voters.includes(voter)).length >= majorityOf(voters)
+  const hasWon = isElectionQuorum(kraft, id, votersOf(draft, id), (voter) => votes.includes(voter))
   if (hasWon && role === "prospective") becomeCandidate(kraft, draft, id, isEarly)
   else if (hasWon) lead(kraft, draft, id)
-  else if (role === "prospective" && hasLost(draft, id))
+  else if (role === "prospective" && hasLost(kraft, draft, id))
     Object.assign(draft.quorum[id] as Draft<Voter>, { role: "unattached", ...noAnswers() })
 }
 
-/** Whether so many have rejected that the others make no majority. */
-export function hasLost(state: Quorum, id: VoterId): boolean {
-  const voters = votersOf(state, id)
-  return voters.length - voterIn(state, id).refusals.length < majorityOf(voters)
+/** Whether so many have rejected that the others make no quorum. */
+export function hasLost(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+  const { refusals } = voterIn(state, id)
+  return !isElectionQuorum(kraft, id, votersOf(state, id), (voter) => !refusals.includes(voter))
 }
 
 /** Whether a request changes its receiver, which matters even if the response is lost. */

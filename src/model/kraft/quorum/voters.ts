@@ -119,5 +119,5 @@ export const reach = (state: Pick<Quorum, "quorum" | "links">, one: VoterId, oth
 export const isSameVersion = (a: Version, b: Version): boolean => a.offset === b.offset && a.epoch === b.epoch
 
 /** Whether a log that ends here has all that one has which ends there, if the quorum does nothing wrong. */
-export const isAsGood = (one: Version, other: Version): boolean =>
+export const isAsGood = (one: Pick<Version, "epoch" | "offset">, other: Pick<Version, "epoch" | "offset">): boolean =>
   one.epoch === other.epoch ? one.offset >= other.offset : (one.epoch ?? 0) > (other.epoch ?? 0)

@@ -5,10 +5,11 @@ import { controllerMessages, toldBy } from "../../broker/story/messages.ts"
 import { placeIn } from "../../broker/story/places.ts"
 import { withReplacedProcesses } from "../../broker/story/replaced.ts"
 import { networkDeeds } from "../../network/story.ts"
+import type { Rules } from "../../rules.ts"
 import { combined, deedIn } from "../../story-parts.ts"
 import { storedMetadataOf } from "../metadata-in-log.ts"
 import { newestVersion } from "../metadata-log.ts"
-import { quorumStory } from "../quorum/story.ts"
+import { electionStory, quorumStory } from "../quorum/story.ts"
 import type { KraftCluster } from "../state.ts"
 import { hasLostMetadata, logNews, stuckBrokers } from "./metadata.ts"
 import { readingNews, unreadMetadata } from "./reading.ts"
@@ -18,7 +19,7 @@ import { deeds, places } from "./words.ts"
 const brokers = kafkaStory<KraftCluster>((state) => storedMetadataOf(newestVersion(state).metadata))
 
 /** What a trace of a cluster with KRaft shows: its quorum, the decisions of its controller, and its brokers. */
-export const kraftStory = (hasVoters: boolean): Story<KraftCluster> =>
+export const kraftStory = (hasVoters: boolean, rules: Rules = {}): Story<KraftCluster> =>
   withReplacedProcesses(
     combined<KraftCluster>(
       {
@@ -29,6 +30,7 @@ export const kraftStory = (hasVoters: boolean): Story<KraftCluster> =>
       },
       kafkaDeeds,
       hasVoters ? quorumStory : {},
+      hasVoters && !rules.kraftVote && !rules.kraftElectionQuorum ? electionStory : {},
       {
         happenings: (before, after, _step, where) => [
           ...logNews(before, after, where),

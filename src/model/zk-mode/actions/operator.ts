@@ -11,7 +11,7 @@ export const deleteControllerNode = (ensemble: Ensemble): Action<ClusterState> =
     cites: ["kafka.controller-election"],
     choices: [{}],
     guard: (state) => {
-      const leader = leaderServer(state)
+      const leader = leaderServer(state, "majority", ensemble.replacedRules)
       return leader !== null && state.servers[leader]?.tree.nodes[paths.controller] !== undefined
     },
     effect: (draft) => writeThroughLeader(draft, ensemble, null, { op: "delete", path: paths.controller, version: -1 }),

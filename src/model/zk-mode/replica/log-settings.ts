@@ -21,7 +21,9 @@ export function readSettingsOfNewTopic(
   if (kafka.partitions.some((partition) => topicOf(partition) === topic && draft.replicas[replicaName(id, partition)]))
     return
   const known = draft.brokers[id]?.minInsyncReplicas
-  const stored = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as StoredSettings | undefined
+  const stored = leaderTree(draft, kafka.replacedRules)?.nodes[paths.topicConfig(topic)]?.data as
+    | StoredSettings
+    | undefined
   if (known && stored && stored.minInsyncReplicas !== (known[topic] ?? topicConfig(kafka, topic).minInsyncReplicas))
     known[topic] = stored.minInsyncReplicas
 }

@@ -52,7 +52,8 @@ const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterS
     spends: "failedRenewals",
     cites: ["kafka.session-renewal", "zookeeper.session-expiry"],
     choices: kafka.brokers.map((broker) => ({ broker })),
-    guard: (state, { broker }) => canRequest(state, brokerProcess(broker)) && leaderServer(state) !== null,
+    guard: (state, { broker }) =>
+      canRequest(state, brokerProcess(broker)) && leaderServer(state, "majority", ensemble.replacedRules) !== null,
     effect(draft, { broker }) {
       const isRenewed = alwaysRenews(kafka.behaviour)
       expire(draft, ensemble, broker, isRenewed ? "expired" : "closed")
@@ -70,7 +71,7 @@ const failToResign = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     guard: (state, { broker }) =>
       state.controllers[broker] !== null &&
       canRequest(state, brokerProcess(broker)) &&
-      leaderServer(state) !== null &&
+      leaderServer(state, "majority", ensemble.replacedRules) !== null &&
       kafka.brokers.some((other) => isSending(state, broker, other)),
     effect(draft, { broker: id }) {
       expire(draft, ensemble, id, "expired")

@@ -1,9 +1,11 @@
 import { castDraft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
+import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
-import { isInTouch, isSupported } from "../leaders.ts"
-import { areEnoughFor } from "../quorums.ts"
+import type { Ensemble } from "../ensemble.ts"
+import { canCommit, isInTouch } from "../leaders.ts"
+import { hasQuorum } from "../quorums.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
 import { ensembleSize, type Txn, type ZooKeeperDraft } from "../state.ts"
@@ -22,8 +24,9 @@ export function commit(
   leaderId: number,
   txn: Txn | null,
   requester: ProcessName | null = null,
+  replacedRules: Rules = {},
 ): boolean {
-  if (isDone(draft, behaviour, leaderId, txn, requester)) {
+  if (isDone(draft, { behaviour, replacedRules }, leaderId, txn, requester)) {
     catchUp(draft, behaviour, id, leaderId, requester)
     return true
   }
@@ -34,13 +37,15 @@ export function commit(
 
 function isDone(
   draft: ZooKeeperDraft,
-  behaviour: ZooKeeperBehaviour,
+  ensemble: Pick<Ensemble, "behaviour" | "replacedRules">,
   leaderId: number,
   txn: Txn | null,
   requester: ProcessName | null,
 ): boolean {
-  if (txn === null) return isSupported(draft, leaderId, behaviour.writeQuorum)
-  return !isOutOfZxids(serverOf(draft, leaderId), behaviour) && propose(draft, behaviour, leaderId, txn, requester)
+  if (txn === null) return canCommit(draft, leaderId, ensemble)
+  return (
+    !isOutOfZxids(serverOf(draft, leaderId), ensemble.behaviour) && propose(draft, ensemble, leaderId, txn, requester)
+  )
 }
 
 /**
@@ -49,7 +54,7 @@ function isDone(
  */
 function propose(
   draft: ZooKeeperDraft,
-  behaviour: ZooKeeperBehaviour,
+  ensemble: Pick<Ensemble, "behaviour" | "replacedRules">,
   leaderId: number,
   txn: Txn,
   requester: ProcessName | null,
@@ -61,9 +66,9 @@ function propose(
     const server = serverOf(draft, id)
     server.log = castDraft([...fromDraft(server.log), txn])
   }
-  if (!areEnoughFor(draft.servers, leaderId, behaviour.writeQuorum, (id) => holders.includes(id))) return false
+  if (!hasQuorum(ensemble, "writeQuorum", draft.servers, leaderId, (id) => holders.includes(id))) return false
   draft.history.zkCommitted.push(txn.zxid)
-  applyToServer(draft, behaviour, leaderId, txn, requester)
+  applyToServer(draft, ensemble.behaviour, leaderId, txn, requester)
   return true
 }
 

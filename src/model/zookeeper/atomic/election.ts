@@ -1,15 +1,17 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
+import { applyRule } from "../../apply-rule.ts"
 import { connected } from "../../network/channels.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
-import { type ElectionResult, type Ensemble, eachServer, elections, serverIds } from "../ensemble.ts"
+import { type ElectionResult, type Ensemble, eachServer, elections, seatedIn, serverIds } from "../ensemble.ts"
 import { isInTouch, isSupported } from "../leaders.ts"
-import { areEnoughFor, lists, mayLead } from "../quorums.ts"
+import { hasQuorum, lists, mayLead } from "../quorums.ts"
 import { hasVote, lastLogged } from "../servers.ts"
 import { type Server, serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../state.ts"
+import { isLaterVote } from "../vote-order.ts"
 import { compact } from "./compact.ts"
 import { startLooking } from "./lifecycle.ts"
 import { isOutOfZxids } from "./next-zxid.ts"
@@ -44,9 +46,9 @@ export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
         const isVoter = voters.includes(id)
         if (!isVoter && behaviour.electors === "anyQuorum") continue
         const isInReach = votes(id) && connected(state.links, serverProcess(id), serverProcess(leader))
-        if (isVoter !== isInReach || (isVoter && beats(state, id, leader))) return false
+        if (isVoter !== isInReach || (isVoter && beats(state, ensemble, id, leader))) return false
       }
-      return true
+      return hasQuorum(ensemble, "electionQuorum", seatedIn(ensemble), leader, (id) => voters.includes(id))
     },
     effect: (draft, { leader, voters }) => {
       const epoch = 1 + Math.max(...voters.map((id) => draft.servers[id]?.acceptedEpoch ?? 0))
@@ -68,25 +70,32 @@ export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
  */
 function isElectedByLists(
   state: ZooKeeperView,
-  { servers: size, behaviour }: Ensemble,
+  ensemble: Ensemble,
   { leader, voters }: ElectionResult,
   votes: (id: number) => boolean,
 ): boolean {
   const { servers, links } = state
-  const inReach = (behaviour.electors === "anyQuorum" ? voters : serverIds(size)).filter(
+  const inReach = (ensemble.behaviour.electors === "anyQuorum" ? voters : serverIds(ensemble.servers)).filter(
     (id) => votes(id) && connected(links, serverProcess(id), serverProcess(leader)),
   )
-  const better = inReach.filter((id) => beats(state, id, leader))
+  const better = inReach.filter((id) => beats(state, ensemble, id, leader))
   const backers = inReach.filter((id) => lists(servers, id, leader) && !better.some((one) => lists(servers, id, one)))
   const areQuorumOf = (id: number, some: readonly number[]): boolean =>
-    areEnoughFor(servers, id, behaviour.electionQuorum, (one) => some.includes(one))
+    hasQuorum(ensemble, "electionQuorum", servers, leader, (one) => some.includes(one), id)
   return String(backers.filter((id) => areQuorumOf(id, backers))) === String(voters) && areQuorumOf(leader, voters)
 }
 
 /** Whether a server lists a leader, and a quorum of its own list leads or follows with it. */
-const findsLeader = (state: ZooKeeperView, { behaviour }: Ensemble, id: number, leader: number): boolean =>
+const findsLeader = (state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean =>
   lists(state.servers, id, leader) &&
-  areEnoughFor(state.servers, id, behaviour.electionQuorum, (one) => one === leader || isInTouch(state, one, leader))
+  hasQuorum(
+    ensemble,
+    "electionQuorum",
+    state.servers,
+    leader,
+    (one) => one === leader || isInTouch(state, one, leader),
+    id,
+  )
 
 /** A looking server joins a leader that already has a quorum, unless it has accepted a later epoch. */
 export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {
@@ -106,7 +115,7 @@ export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {
         leader.role === "leading" &&
         server.acceptedEpoch <= leader.currentEpoch &&
         connected(state.links, serverProcess(id), serverProcess(leaderId)) &&
-        isSupported(state, leaderId, ensemble.behaviour.electionQuorum) &&
+        isSupported(state, leaderId, ensemble) &&
         (!ensemble.hasOwnLists || findsLeader(state, ensemble, id, leaderId))
       )
     },
@@ -143,7 +152,7 @@ export const leaderStepsDown = (ensemble: Ensemble): Action<ZooKeeperState> =>
     guard: (state, { server: id }) => {
       const server = state.servers[id]
       if (!server?.up || server.role !== "leading") return false
-      return isOutOfZxids(server, ensemble.behaviour) || !isSupported(state, id, ensemble.behaviour.electionQuorum)
+      return isOutOfZxids(server, ensemble.behaviour) || !isSupported(state, id, ensemble)
     },
     effect: (draft, { server }) => {
       startLooking(draft, server)
@@ -169,13 +178,13 @@ function synchronise(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: n
 const isLooking = (server: Server | undefined): server is Server => server?.up === true && server.role === "looking"
 
 /** Whether a server's vote is better than another's (rule zookeeper.election-order). */
-function beats({ servers }: ZooKeeperView, challenger: number, champion: number): boolean {
+function beats({ servers }: ZooKeeperView, { replacedRules }: Ensemble, challenger: number, champion: number): boolean {
   const a = servers[challenger]
   const b = servers[champion]
   if (!a || !b || !mayLead(servers, challenger)) return false
-  if (a.currentEpoch !== b.currentEpoch) return a.currentEpoch > b.currentEpoch
-  const difference = lastLogged(a) - lastLogged(b)
-  return difference === 0 ? challenger > champion : difference > 0
+  const received = { leader: challenger, epoch: a.currentEpoch, zxid: lastLogged(a) }
+  const current = { leader: champion, epoch: b.currentEpoch, zxid: lastLogged(b) }
+  return applyRule(replacedRules, "zabVote", { received, current }, isLaterVote)
 }
 
 /** A wrong model: a server that comes after the election cannot join. */

@@ -14,8 +14,8 @@ export const atomicLevel: DetailLevel = {
   },
   newestTree: (state, id) => fromDraft(state.servers[id]?.tree ?? emptyTree()),
   nextZxid: (draft, _, id) => nextZxid(serverOf(draft, id)),
-  write(draft, { behaviour }, id, txn) {
-    commit(draft, behaviour, id, id, txn)
+  write(draft, { behaviour, replacedRules }, id, txn) {
+    commit(draft, behaviour, id, id, txn, null, replacedRules)
     compact(draft)
   },
   crash,

@@ -51,9 +51,10 @@ export const serveRequest = (ensemble: Ensemble): Action<ZooKeeperState> =>
     },
     effect: (draft, { server, client }) => {
       const message = receive<ZkMessage>(draft.zkChannels, client, serverProcess(server))
-      if (message.kind === "ConnectRequest") serveConnect(draft, ensemble.behaviour, server, client, message)
+      if (message.kind === "ConnectRequest")
+        serveConnect(draft, ensemble.behaviour, server, client, message, ensemble.replacedRules)
       else if (message.kind === "Request")
-        serveOperations(draft, ensemble.behaviour, server, client, message.operations)
+        serveOperations(draft, ensemble.behaviour, server, client, message.operations, ensemble.replacedRules)
       else invariant(false, `a client sent a ${message.kind}`)
       compact(draft)
     },

@@ -1,5 +1,6 @@
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
+import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { leaderFor } from "../leaders.ts"
 import type { ZkMessage } from "../messages.ts"
@@ -21,6 +22,7 @@ export function serveConnect(
   id: number,
   client: ProcessName,
   { session, lastZxidSeen, watches }: ConnectRequest,
+  rules?: Rules,
 ): void {
   const server = draft.servers[id]
   const leaderId = leaderFor(draft, id)
@@ -29,8 +31,8 @@ export function serveConnect(
   if (server.lastProcessed < lastZxidSeen && !acceptsClientsAhead(behaviour)) return
   if (session === null) {
     const zxid = nextZxid(leader)
-    if (!commit(draft, behaviour, id, leaderId, { zxid, changes: {}, session: { id: zxid, opened: { client } } }))
-      return
+    const txn = { zxid, changes: {}, session: { id: zxid, opened: { client } } }
+    if (!commit(draft, behaviour, id, leaderId, txn, null, rules)) return
     connectClient(draft, id, client, zxid)
   } else if (leader.tree.sessions[session] === undefined) sendExpired(draft, id, client)
   else reattachClient(draft, id, client, { session, lastZxidSeen, watches })

@@ -1,5 +1,6 @@
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
+import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { isRead, type Operation, type Result } from "../data/operations.ts"
 import { prepare } from "../data/prepare.ts"
@@ -22,6 +23,7 @@ export function serveOperations(
   id: number,
   client: ProcessName,
   operations: readonly Operation[],
+  rules?: Rules,
 ): void {
   const results: Result[] = []
   const armed: Record<WatchName, Zxid> = {}
@@ -29,7 +31,7 @@ export function serveOperations(
   for (const operation of operations) {
     const result = isRead(operation)
       ? read(draft, id, client, operation, armed)
-      : write(draft, behaviour, id, client, operation)
+      : write(draft, behaviour, id, client, operation, rules)
     if (result === null) return
     results.push(result)
     if (operation.op === "closeSession" && result.ok) closed = true
@@ -50,6 +52,7 @@ function write(
   id: number,
   client: ProcessName,
   operation: Operation,
+  rules?: Rules,
 ): Result | null {
   const leaderId = leaderFor(draft, id)
   const leader = leaderId === null ? undefined : draft.servers[leaderId]
@@ -59,6 +62,6 @@ function write(
   const { result, txn } = prepare(fromDraft(leader.tree), session, operation, nextZxid(leader))
   const requester = operation.op === "closeSession" && txn !== null ? client : null
   if (operation.op === "sync") catchUp(draft, behaviour, id, leaderId)
-  else if (!commit(draft, behaviour, id, leaderId, txn, requester)) return null
+  else if (!commit(draft, behaviour, id, leaderId, txn, requester, rules)) return null
   return result
 }

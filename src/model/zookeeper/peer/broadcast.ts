@@ -56,7 +56,7 @@ export function acknowledge(draft: ZooKeeperDraft, ensemble: Ensemble, leader: n
   proposal.acks.sort((a, b) => a - b)
   while (true) {
     const next = peerOf(draft, leader).outstanding[0]
-    if (next === undefined || !isQuorum(ensemble, "writeQuorum", (id) => next.acks.includes(id))) return
+    if (next === undefined || !isQuorum(ensemble, "writeQuorum", leader, (id) => next.acks.includes(id))) return
     commitNext(draft, ensemble, leader)
   }
 }

@@ -56,7 +56,7 @@ export function handleFollowerInfo(
   peer.learners[learner] = castDraft(newHandler(epoch))
   if (peer.proposedEpoch === null) {
     const isConnected = (id: number) => id === leader || peer.learners[id] !== undefined
-    if (!isQuorum(ensemble, "electionQuorum", isConnected)) return
+    if (!isQuorum(ensemble, "electionQuorum", leader, isConnected)) return
     proposeEpoch(draft, ensemble, leader)
   }
   for (const id of Object.keys(peer.learners).map(Number)) {
@@ -73,7 +73,7 @@ export function handleFollowerInfo(
 export function beginLeading(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
   writeLeadersSnapshot(draft, ensemble.behaviour, leader)
   if (ensemble.behaviour.election === "oracleWithEpoch") return
-  if (!isQuorum(ensemble, "electionQuorum", (id) => id === leader)) return
+  if (!isQuorum(ensemble, "electionQuorum", leader, (id) => id === leader)) return
   proposeEpoch(draft, ensemble, leader)
   if (peerOf(draft, leader).phase === "discovery") beginSynchronisation(draft, ensemble, leader)
 }
@@ -142,7 +142,7 @@ export function handleAckEpoch(
   handler.lastZxid = lastZxid
   if (peer.phase !== "discovery") return
   const hasPromised = (id: number) => id === leader || peer.learners[id]?.hasPromised === true
-  if (isQuorum(ensemble, "electionQuorum", hasPromised)) beginSynchronisation(draft, ensemble, leader)
+  if (isQuorum(ensemble, "electionQuorum", leader, hasPromised)) beginSynchronisation(draft, ensemble, leader)
 }
 
 function beginSynchronisation(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {

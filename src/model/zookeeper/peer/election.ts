@@ -1,5 +1,5 @@
 import { type Ensemble, seatedIn } from "../ensemble.ts"
-import { mayLead } from "../quorums.ts"
+import { keepsQuorum, mayLead } from "../quorums.ts"
 import {
   comparesWholeVotes,
   countedInRound,
@@ -57,7 +57,8 @@ export function electionAfter(elector: Elector, election: Election, from: number
 
 /** Whether a vote is better than another one, or than none. A vote for a server with weight 0 never is. */
 export const isBetter = ({ ensemble }: Elector, vote: Vote, than: Vote | null): boolean =>
-  mayLead(seatedIn(ensemble), vote.leader) && (than === null || beats(vote, than, ensemble.behaviour))
+  mayLead(seatedIn(ensemble), vote.leader) &&
+  (than === null || beats(vote, than, ensemble.behaviour, ensemble.replacedRules))
 
 /**
  * A notification from another looking server, by its round (rule zookeeper.election-rounds). Later round: the server
@@ -118,8 +119,14 @@ function afterSettledServer(elector: Elector, election: Election, from: number, 
     if (isKnownToLead(elector, election, leaders, incoming) && agree(ensemble, received, incoming)) return found
   }
   const outOfElection = { ...election.outOfElection, [from]: incoming }
-  if (agree(ensemble, outOfElection, incoming) && isKnownToLead(elector, election, outOfElection, incoming))
-    return found
+  const isWithLeader = (id: number) => outOfElection[id] !== undefined && isSame(ensemble, outOfElection[id], incoming)
+  // A leader that stays with few followers must be able to gain more.
+  const { leader } = incoming.vote
+  const isFollowed =
+    leader === elector.id
+      ? agree(ensemble, outOfElection, incoming)
+      : keepsQuorum(ensemble, seatedIn(ensemble), leader, isWithLeader)
+  if (isFollowed && isKnownToLead(elector, election, outOfElection, incoming)) return found
   return { election: { ...election, received, outOfElection }, isVoteNew: false, found: null }
 }
 
@@ -140,7 +147,12 @@ function isKnownToLead(
 
 /** Whether a quorum of the received votes equals this one. */
 const agree = (ensemble: Ensemble, votes: Readonly<Record<number, ReceivedVote>>, incoming: ReceivedVote): boolean =>
-  isQuorum(ensemble, "electionQuorum", (id) => votes[id] !== undefined && isSame(ensemble, votes[id], incoming))
+  isQuorum(
+    ensemble,
+    "electionQuorum",
+    incoming.vote.leader,
+    (id) => votes[id] !== undefined && isSame(ensemble, votes[id], incoming),
+  )
 
 /**
  * Whether two votes are equal (`Vote.equals`). For servers that follow or lead only the leader and its epoch count,

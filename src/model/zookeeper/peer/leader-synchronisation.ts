@@ -104,7 +104,7 @@ export function acknowledgeNewLeader(
 export function establish(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
   const { phase, learners } = peerOf(draft, leader)
   const hasAcknowledged = (id: number) => id === leader || learners[id]?.hasAcknowledged === true
-  if (phase === "synchronisation" && isQuorum(ensemble, "electionQuorum", hasAcknowledged))
+  if (phase === "synchronisation" && isQuorum(ensemble, "electionQuorum", leader, hasAcknowledged))
     startServing(draft, ensemble, leader)
 }
 

@@ -1,6 +1,6 @@
 import { invariant } from "../../../support/errors.ts"
 import { type Ensemble, seatedIn, serverIds } from "../ensemble.ts"
-import { areEnough } from "../quorums.ts"
+import { hasQuorum, type QuorumKind } from "../quorums.ts"
 import type { Txn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
 
 /** Every server of an ensemble: the voters, then the observers. */
@@ -12,10 +12,11 @@ export const isVoter = ({ servers }: Ensemble, id: number): boolean => id <= ser
 /** Whether some servers include a quorum: to elect a leader, to accept its epoch, or to commit a transaction. */
 export function isQuorum(
   ensemble: Ensemble,
-  kind: "electionQuorum" | "writeQuorum",
+  kind: QuorumKind,
+  leader: number,
   isMember: (id: number) => boolean,
 ): boolean {
-  return areEnough(seatedIn(ensemble), ensemble.behaviour[kind], isMember)
+  return hasQuorum(ensemble, kind, seatedIn(ensemble), leader, isMember)
 }
 
 /** A peer, to be changed by an effect. */

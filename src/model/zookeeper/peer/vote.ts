@@ -1,13 +1,21 @@
+import { applyRule } from "../../apply-rule.ts"
+import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Zxid } from "../data/zxid.ts"
 import type { Server, ZooKeeperView } from "../state.ts"
+import { isLaterVote } from "../vote-order.ts"
 import type { Vote } from "./state.ts"
 
-/** Whether one vote is better than another: by epoch, then zxid, then server number (rule zookeeper.election-order). */
-export function beats(a: Vote, b: Vote, behaviour: Pick<ZooKeeperBehaviour, "voteOrder">): boolean {
-  if (winsByNumberAlone(a, b, behaviour)) return true
-  if (a.epoch !== b.epoch) return a.epoch > b.epoch
-  return a.zxid === b.zxid ? a.leader > b.leader : a.zxid > b.zxid
+/** Whether one vote is better than another. */
+export function beats(a: Vote, b: Vote, behaviour: Pick<ZooKeeperBehaviour, "voteOrder">, rules?: Rules): boolean {
+  const received = { leader: a.leader, epoch: a.epoch, zxid: a.zxid }
+  const current = { leader: b.leader, epoch: b.epoch, zxid: b.zxid }
+  return applyRule(
+    rules,
+    "zabVote",
+    { received, current },
+    (given) => winsByNumberAlone(given.received, given.current, behaviour) || isLaterVote(given),
+  )
 }
 
 /** A server's vote for itself, with its current epoch and its last zxid. */

@@ -7,7 +7,7 @@ import type { SessionId, Tree, ZooKeeperDraft, ZooKeeperView } from "../state.ts
 
 /** The leader with a quorum behind it, if it accepts writes. */
 export function writableLeader(state: ZooKeeperView, ensemble: Ensemble): number | null {
-  const id = leaderServer(state, ensemble.behaviour.writeQuorum)
+  const id = leaderServer(state, ensemble.behaviour.writeQuorum, ensemble.replacedRules)
   return id !== null && levelOf(state, id).canWrite(state, ensemble, id) ? id : null
 }
 

@@ -23,10 +23,10 @@ export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: En
       partitions.map((partition) => ({ partition })),
       brokers,
     ),
-    guard: (state, request) => withRequest(state, request) !== null,
+    guard: (state, request) => withRequest(ensemble, state, request) !== null,
     effect(draft, request) {
-      const node = { path: paths.reassignments, data: withRequest(draft, request) }
-      const exists = leaderTree(draft)?.nodes[node.path] !== undefined
+      const node = { path: paths.reassignments, data: withRequest(ensemble, draft, request) }
+      const exists = leaderTree(draft, ensemble.replacedRules)?.nodes[node.path] !== undefined
       writeThroughLeader(
         draft,
         ensemble,
@@ -37,9 +37,9 @@ export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: En
   })
 
 /** The next data of the node. Null if the partition is listed already or has no state, or the new broker is not registered. */
-function withRequest(state: Visible<ClusterState>, request: Request): Targets | null {
+function withRequest(ensemble: Ensemble, state: Visible<ClusterState>, request: Request): Targets | null {
   const { partition, to } = request
-  const nodes = leaderTree(state)?.nodes ?? {}
+  const nodes = leaderTree(state, ensemble.replacedRules)?.nodes ?? {}
   const listed = nodes[paths.reassignments]?.data as Targets | undefined
   if (listed?.[partition] || !nodes[paths.state(partition)] || !nodes[paths.brokerId(to)]) return null
   const topic = nodes[paths.topic(topicOf(partition))]?.data as StoredTopic

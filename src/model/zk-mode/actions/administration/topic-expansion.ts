@@ -108,13 +108,13 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     cites: ["kafka.topic-expansion", "kafka.replica-assignment"],
     choices: kafka.userTopics.map((topic) => ({ topic })),
     guard(state, { topic }) {
-      const tree = leaderTree(state)
+      const tree = leaderTree(state, kafka.replacedRules)
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return false
       return canExpand(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))
     },
     effect(draft, { topic }) {
-      const tree = leaderTree(draft)
+      const tree = leaderTree(draft, kafka.replacedRules)
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return
       const expanded = expandedTopic(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))

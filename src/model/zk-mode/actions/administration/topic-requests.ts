@@ -56,10 +56,10 @@ export function serveSettings(
   serving: Serving,
   { minInsyncReplicas, uncleanElection }: Partial<TopicSettings>,
 ): Answer {
-  const { draft, broker, controller, topic } = serving
+  const { kafka, draft, broker, controller, topic } = serving
   if (!isListed(draft, serving) || !controller.topics[topic]) return { answer: "UNKNOWN_TOPIC_OR_PARTITION" }
   if (minInsyncReplicas !== undefined && minInsyncReplicas < 1) return { answer: "INVALID_CONFIG" }
-  changeSettings(draft, broker, topic, {
+  changeSettings(kafka, draft, broker, topic, {
     ...(minInsyncReplicas === undefined ? {} : { minInsyncReplicas }),
     ...(uncleanElection === undefined ? {} : { uncleanElection }),
   })

@@ -23,26 +23,27 @@ export function alterSettings(
 
 /** Changes some settings of a topic and keeps the others, as IncrementalAlterConfigs does. */
 export function changeSettings(
+  kafka: ZkKafka,
   draft: Draft<ClusterState>,
   broker: BrokerId,
   topic: TopicName,
   changes: Partial<StoredSettings>,
 ): void {
-  const before = leaderTree(draft)?.nodes[paths.topicConfig(topic)]?.data as StoredSettings
+  const before = leaderTree(draft, kafka.replacedRules)?.nodes[paths.topicConfig(topic)]?.data as StoredSettings
   alterSettings(draft, broker, topic, { ...before, ...changes })
 }
 
 /** An administrator sets unclean.leader.election.enable for a topic. */
-export const allowUncleanElection = ({ brokers, userTopics: topics }: ZkKafka): Action<ClusterState> =>
+export const allowUncleanElection = (kafka: ZkKafka): Action<ClusterState> =>
   action<ClusterState, { broker: BrokerId; topic: TopicName }>("AllowUncleanElection", {
     kind: "workload",
     spends: "configsAltered",
     cites: ["kafka.unclean-election-enabled", "kafka.topic-config"],
-    choices: brokers.flatMap((broker) => topics.map((topic) => ({ broker, topic }))),
+    choices: kafka.brokers.flatMap((broker) => kafka.userTopics.map((topic) => ({ broker, topic }))),
     guard(state, { broker, topic }) {
       if (!servingController(state, broker)) return false
-      const node = leaderTree(state)?.nodes[paths.topicConfig(topic)]
+      const node = leaderTree(state, kafka.replacedRules)?.nodes[paths.topicConfig(topic)]
       return node !== undefined && !allowsUncleanElection(node)
     },
-    effect: (draft, { broker, topic }) => changeSettings(draft, broker, topic, { uncleanElection: true }),
+    effect: (draft, { broker, topic }) => changeSettings(kafka, draft, broker, topic, { uncleanElection: true }),
   })

@@ -18,11 +18,11 @@ export const startSecondBroker = (kafka: ZkKafka, ensemble: Ensemble): Action<Cl
     cites: ["kafka.broker-registration", "kafka.replaced-broker"],
     choices: kafka.brokers.map((broker) => ({ broker })),
     guard(state, { broker }) {
-      const leader = leaderServer(state)
+      const leader = leaderServer(state, "majority", ensemble.replacedRules)
       return leader !== null && (isRegistered(state, leader, broker) || isServing(state, broker))
     },
     effect(draft, { broker }) {
-      const leader = leaderServer(draft) as number
+      const leader = leaderServer(draft, "majority", ensemble.replacedRules) as number
       if (isRegistered(draft, leader, broker)) return registerTwice(kafka, ensemble, draft, broker)
       replaceProcess(kafka, draft, broker, processesWithZooKeeper(kafka))
       connect(draft, brokerProcess(broker), leader)

@@ -27,7 +27,9 @@ export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
     },
     effect(draft, { broker: id, partition }) {
       const broker = draft.brokers[id]
-      const read = leaderTree(draft)?.nodes[paths.topicConfig(topicOf(partition))]?.data as StoredSettings | undefined
+      const read = leaderTree(draft, kafka.replacedRules)?.nodes[paths.topicConfig(topicOf(partition))]?.data as
+        | StoredSettings
+        | undefined
       if (broker && read) broker.logSettings = { ...broker.logSettings, [partition]: read.minInsyncReplicas }
     },
   })

@@ -1,7 +1,7 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
-import type { Ensemble } from "../../ensemble.ts"
-import { quorumSize } from "../../quorums.ts"
+import { type Ensemble, seatedIn } from "../../ensemble.ts"
+import { keepsQuorum, quorumSize, replacesZabQuorum } from "../../quorums.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { hang, returnToLooking } from "../lifecycle.ts"
 import { isOutOfZxids } from "../next-proposal.ts"
@@ -92,8 +92,9 @@ const isComingTo = ({ vote, round }: Election, ensemble: Ensemble, leader: numbe
 /** Whether a leader has a quorum behind it. */
 function isSupported(state: ZooKeeperView, ensemble: Ensemble, leader: number): boolean {
   const isSupporter = (id: number) => id === leader || supports(state, ensemble, id, leader)
-  if (!countsObservers(ensemble) || state.peers[leader]?.phase !== "broadcast")
-    return isQuorum(ensemble, "electionQuorum", isSupporter)
+  if (state.peers[leader]?.phase !== "broadcast") return isQuorum(ensemble, "electionQuorum", leader, isSupporter)
+  const isByRule = replacesZabQuorum(ensemble.replacedRules) && ensemble.behaviour.observers === 0
+  if (isByRule || !countsObservers(ensemble)) return keepsQuorum(ensemble, seatedIn(ensemble), leader, isSupporter)
   return peerIds(ensemble).filter(isSupporter).length >= quorumSize(ensemble.behaviour.electionQuorum, ensemble.servers)
 }
 

@@ -5,7 +5,7 @@ import { mayLead } from "../../quorums.ts"
 import { hasVote } from "../../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { agreeOnEpoch, beginLeading } from "../discovery.ts"
-import { isLeading, isVoter, peerOf } from "../peers.ts"
+import { isLeading, isQuorum, isVoter, peerOf } from "../peers.ts"
 import { beats, ownVote } from "../vote.ts"
 import { type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
@@ -27,7 +27,9 @@ export const oracleActions = (ensemble: Ensemble): readonly Action<ZooKeeperStat
       "zookeeper.empty-database",
     ],
     choices: elections(ensemble),
-    guard: (state, { leader, voters }) => isElected(state, ensemble, leader, voters),
+    guard: (state, { leader, voters }) =>
+      isElected(state, ensemble, leader, voters) &&
+      isQuorum(ensemble, "electionQuorum", leader, (id) => voters.includes(id)),
     effect: (draft, { leader, voters }) => {
       for (const id of voters) join(draft, id, leader)
       beginLeading(draft, ensemble, leader)
@@ -66,7 +68,7 @@ function join(draft: ZooKeeperDraft, id: number, leader: number): void {
  */
 function isElected(
   state: ZooKeeperView,
-  { servers, behaviour }: Ensemble,
+  { servers, behaviour, replacedRules }: Ensemble,
   leader: number,
   voters: readonly number[],
 ): boolean {
@@ -78,7 +80,7 @@ function isElected(
     const takesPart = voters.includes(id)
     if (!takesPart && behaviour.electors === "anyQuorum") continue
     if (takesPart !== (votes(id) && reaches(state, id, leader))) return false
-    if (takesPart && mayLead(state.servers, id) && beats(vote(id), vote(leader), behaviour)) return false
+    if (takesPart && mayLead(state.servers, id) && beats(vote(id), vote(leader), behaviour, replacedRules)) return false
   }
   return true
 }

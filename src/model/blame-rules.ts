@@ -1,0 +1,33 @@
+import type { Model } from "../engine/index.ts"
+import { isPassing, QuorateError } from "../support/errors.ts"
+import type { Rules } from "./rules.ts"
+
+export const hasRules = (rules: Rules): boolean => Object.keys(rules).length > 0
+
+/** The error for something that happens only with a user's rules. */
+export const errorWithRules = (rules: Rules, problem: string, options?: ErrorOptions): QuorateError =>
+  new QuorateError("BAD_MODEL", `with your rules (${Object.keys(rules).join(", ")}), ${problem}`, options)
+
+/** The model asserts what the original rules guarantee. If such an assertion fails with a user's rules, the error names them. */
+export function blameRules<S extends object>(model: Model<S>, rules: Rules): Model<S> {
+  if (!hasRules(rules)) return model
+  function wrap<State, Result>(run: (state: State, choice: unknown) => Result): typeof run {
+    return (state, choice) => {
+      try {
+        return run(state, choice)
+      } catch (cause) {
+        if (cause instanceof QuorateError || isPassing(cause)) throw cause
+        const detail = String(cause).replace(/^.*this is a bug in quorate: /, "")
+        throw errorWithRules(
+          rules,
+          `a run reached a state from which the model cannot continue (${detail}). Check all properties to find an earlier violation`,
+          { cause },
+        )
+      }
+    }
+  }
+  return {
+    ...model,
+    actions: model.actions.map((one) => ({ ...one, guard: wrap(one.guard), effect: wrap(one.effect) })),
+  }
+}

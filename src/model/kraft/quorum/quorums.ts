@@ -1,0 +1,30 @@
+import { applyRule } from "../../apply-rule.ts"
+import type { Kraft } from "../kraft.ts"
+import { majorityOf, type VoterId } from "./voters.ts"
+/** Whether these votes elect a candidate: those of a majority do. */
+export function isElectionQuorum(
+  { rules }: Kraft,
+  candidate: VoterId,
+  voters: readonly VoterId[],
+  hasVoted: (id: VoterId) => boolean,
+): boolean {
+  const all = [...voters]
+  const input = { candidate, voters: all, votes: all.filter(hasVoted) }
+  return applyRule(
+    rules.replaced,
+    "kraftElectionQuorum",
+    input,
+    (given) => given.votes.length >= majorityOf(given.voters),
+  )
+}
+
+/** Whether a leader can commit what these voters have: what a majority has. */
+export function isCommitQuorum(
+  { rules }: Kraft,
+  leader: VoterId,
+  voters: readonly VoterId[],
+  acks: readonly VoterId[],
+): boolean {
+  const input = { leader, voters: [...voters], acks }
+  return applyRule(rules.replaced, "kraftCommitQuorum", input, (given) => given.acks.length >= majorityOf(given.voters))
+}

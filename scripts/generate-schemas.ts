@@ -5,7 +5,9 @@ import { jsonSchemas, schemaFolder, schemaText } from "../src/formats/spec/json-
 import { traceSchema } from "../src/formats/trace/trace.ts"
 import { historyLine } from "../src/oracle/history/judge-history.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { generateLibraryTypes } from "./library-types/sources.ts"
 
-/** Writes the JSON Schemas: `npm run schema`. */
+/** Writes the JSON Schemas, and the generated types of the library: `npm run schema`. */
 for (const [name, schema] of Object.entries(jsonSchemas(systems, traceSchema, historyLine())))
   writeFileSync(join(packageRoot, schemaFolder(name), name), schemaText(schema))
+for (const [path, text] of generateLibraryTypes()) writeFileSync(join(packageRoot, path), text)

@@ -6,12 +6,13 @@
  */
 
 export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
+export * from "../properties/views/partitions.ts"
+export * from "../properties/views/quorum.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"
 export { assertApplication, assertLocks, runFaultPlan, testApplication, testLocks } from "./commands/chaos/library.ts"
 export type * from "./commands/chaos/locks/types.ts"
 export { faultPlans } from "./commands/chaos/plans.ts"
 export type * from "./commands/chaos/types.ts"
-export { assertScenario, search } from "./commands/check/library.ts"
 export type { Counterexample, MetDefect, SearchReport } from "./commands/check/mixed/report.ts"
 export type { SearchOptions } from "./commands/check/mixed/search.ts"
 export type { SweepReport } from "./commands/check/mixed/sweep.ts"
@@ -34,8 +35,6 @@ export {
   always,
   alwaysForEach,
   alwaysNext,
-  applyStep,
-  assertModel,
   type BoundHit,
   type Checkpoint,
   type Components,
@@ -46,20 +45,15 @@ export {
   type ExhaustiveOptions,
   type ExhaustiveReport,
   type ExploreOptions,
-  enabledSteps,
-  exhaustive,
-  explore,
   type FinerStep,
   type GraphReport,
   type Happening,
   type Image,
   initialState,
   joinRuns,
-  joinSearch,
   type LearnedReport,
   type MemberOptions,
   type Model,
-  modelRun,
   type NoDeadlock,
   noDeadlockIn,
   original,
@@ -67,7 +61,6 @@ export {
   type Property,
   type PropertyReport,
   type PropertyVerdict,
-  propertiesNamed,
   type RandomReport,
   type Refusal,
   type Replay,
@@ -77,7 +70,6 @@ export {
   type RunJob,
   type RunOptions,
   type RunTally,
-  replay,
   type Shard,
   type SharedMemory,
   type Sometimes,
@@ -102,14 +94,17 @@ export { type Judgement, judgeTrace } from "./formats/trace/judge.ts"
 export { readTrace, type Trace } from "./formats/trace/read.ts"
 export { storyText } from "./formats/trace/story-text.ts"
 export type { TraceData } from "./formats/trace/trace.ts"
-export { traceOf } from "./formats/trace/violation.ts"
-export { saveTrace, traceText } from "./formats/trace/write.ts"
+export { traceText } from "./formats/trace/write.ts"
+export { type AssertTracesOptions, assertTraces } from "./library/assert-traces.ts"
+export { assertModel, exhaustive, explore, joinSearch, modelRun, propertiesNamed } from "./library/checks.ts"
+export { defineScenario, type ScenarioDefinition } from "./library/define-scenario.ts"
 export {
   askCluster,
   askKraftCluster,
   type ClusterState,
   cluster,
   clusterConfig,
+  extendSystems,
   type KraftCluster,
   kafkaProperties,
   kraftCluster,
@@ -117,13 +112,20 @@ export {
   kraftClusterProperties,
   kraftClusterPropertiesOnRequest,
   systems,
+  zooKeeper,
   zooKeeperConfig,
-} from "./library-configs.ts"
+} from "./library/models.ts"
+export { assertScenario, search } from "./library/search.ts"
+export { applyStep, enabledSteps, replay } from "./library/steps.ts"
+export { saveTrace, traceOf } from "./library/traces.ts"
+export type { ConfigOf, ModelName, StateOf, StepOf, TypedModel, TypedScenario } from "./library/types.ts"
 export type { AdminRequest, Answered } from "./model/broker/requests.ts"
 export type { KraftClusterConfig } from "./model/kraft/index.ts"
 export { isQuorum, majority, overlap, tolerated } from "./model/quorum/index.ts"
+export type * from "./model/rule-inputs.ts"
+export type * from "./model/rules.ts"
 export type { ClusterConfig } from "./model/zk-mode/index.ts"
-export { type ZooKeeperConfig, type ZooKeeperState, zooKeeper } from "./model/zookeeper/index.ts"
+export type { ZooKeeperConfig, ZooKeeperState } from "./model/zookeeper/index.ts"
 export {
   type Care,
   type Followed,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { search } from "../src/commands/check/library.ts"
 import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { search } from "../src/library/search.ts"
 import { parseText } from "../src/support/yaml/document.ts"
 import { isThorough } from "./thorough.ts"
 

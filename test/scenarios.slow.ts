@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { search } from "../src/commands/check/library.ts"
 import { exhaustive, explore } from "../src/engine/index.ts"
 import { findScenario, scenarioNames } from "../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
+import { search } from "../src/library/search.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { narrowTerminal, quorate, rowsOf, toyDemonstration } from "./toy-io.ts"
 

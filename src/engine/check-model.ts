@@ -8,7 +8,20 @@ import type { Property } from "./property.ts"
 const kindsOfActions: readonly ActionKind[] = ["protocol", "workload", "fault", "healing"]
 const splits: readonly Components<{ key: unknown }>["key"][] = ["one", "each", "eachField"]
 const keysOfActions = ["name", "kind", "cites", "spends", "choices", "guard", "effect"]
-const keysOfProperties = ["name", "kind", "says", "individual", "cites", "parts", "broken", "reached", "isEnd"]
+const keysOfProperties = [
+  "name",
+  "kind",
+  "says",
+  "individual",
+  "cites",
+  "parts",
+  "broken",
+  "reached",
+  "isEnd",
+  "faultsStay",
+  "isNotice",
+  "partOf",
+]
 
 /** The function that checks each kind of property. */
 const judgedBy: ReadonlyMap<unknown, string> = new Map<Property<never>["kind"], string>([

@@ -26,3 +26,7 @@ interface Cache<K, V> {
 export function* mapped<T, U>(items: Iterable<T>, change: (item: T) => U): Iterable<U> {
   for (const item of items) yield change(item)
 }
+
+/** Whether a value is an object with named entries. */
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value)

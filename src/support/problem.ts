@@ -3,7 +3,7 @@ import { type ErrorCode, QuorateError } from "./errors.ts"
 /** Where a name or a value is in a document: the keys and indices that lead to it. */
 export type Path = readonly (string | number)[]
 
-/** An error at a place in a text; lines and columns count from 1. */
+/** An error at a place in a text; lines and columns count from 1. Data without a text has line 0. */
 export interface Problem {
   readonly line: number
   readonly column: number
@@ -15,7 +15,9 @@ const shown = 20
 /** The error that lists all problems in a file, each as `file:line:column: …`, in the order of the file. */
 export function refusal(code: ErrorCode, file: string, problems: readonly Problem[]): QuorateError {
   const sorted = [...problems].sort((a, b) => a.line - b.line || a.column - b.column)
-  const lines = sorted.slice(0, shown).map(({ line, column, says }) => `${file}:${line}:${column}: ${says}`)
+  const lines = sorted
+    .slice(0, shown)
+    .map(({ line, column, says }) => (line === 0 ? `${file}: ${says}` : `${file}:${line}:${column}: ${says}`))
   const more = sorted.length - shown
   return new QuorateError(code, [...lines, ...(more > 0 ? [`… and ${more} more in ${file}`] : [])].join("\n"))
 }

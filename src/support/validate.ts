@@ -25,10 +25,12 @@ export function check<T>(schema: z.ZodType<T>, data: unknown, hint: KeyHint = ()
   // Most schemas check too little data to make up for compiling them.
   const result = schema.safeParse(data, { jitless: true })
   if (result.success) return { ok: true, value: result.data }
-  const given = { shape: shapeOf(schema), data, hint }
-  const issues = result.error.issues.slice(0, most)
-  return { ok: false, mistakes: eachOnce(issues.flatMap((issue) => mistakes(issue, [], given))) }
+  return { ok: false, mistakes: mistakesIn(result.error, { shape: shapeOf(schema), data, hint }) }
 }
+
+/** The issues of a failed parse, in our words. */
+export const mistakesIn = ({ issues }: z.ZodError, given: Given): readonly Mistake[] =>
+  eachOnce(issues.slice(0, most).flatMap((issue) => mistakes(issue, [], given)))
 
 /** Throws all that is wrong with the options of a library function. */
 export function checkOptions(schema: z.ZodType, options: unknown): void {

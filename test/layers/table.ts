@@ -77,7 +77,11 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "commands engine formats model oracle page properties serve servers support wire node yaml jiti",
     "Parses, prints and exits",
   ],
-  ["library-configs", "engine formats model properties", "The models as the library offers them"],
-  ["index", "commands engine formats library-configs model oracle properties serve support", "The library"],
+  [
+    "library",
+    "commands/check engine formats model properties support node zod fast-check",
+    "Typed scenarios, assertions, and checks of their arguments",
+  ],
+  ["index", "commands engine formats library model oracle properties serve support", "The library"],
   ["examples", "quorate vitest kafkajs", "They import only what a user can"],
 ]

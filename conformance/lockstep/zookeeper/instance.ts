@@ -1,6 +1,6 @@
 import { runFairly } from "../../../src/engine/healing.ts"
 import { applyStep, changed, type Model } from "../../../src/engine/index.ts"
-import { zooKeeperConfig } from "../../../src/library-configs.ts"
+import { zooKeeperConfig } from "../../../src/library/models.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { Incoming } from "../../../src/model/zookeeper/client/client.ts"
 import { clientOf } from "../../../src/model/zookeeper/client/connection.ts"

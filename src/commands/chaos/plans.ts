@@ -1,4 +1,5 @@
 import fc from "fast-check"
+import { knownOptions } from "../../support/known-options.ts"
 import { faultId, faultKinds, usualFaults } from "./catalogue.ts"
 import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
@@ -86,10 +87,13 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
  * @example
  * faultPlans({ faults: ["kill", "expire-transaction"], requests: ["Fetch", "Produce", "EndTxn"] })
  */
-export function faultPlans({
-  faults,
-  requests = usualRequests(faults),
-}: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {}): fc.Arbitrary<FaultPlan> {
+export function faultPlans(
+  options: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {},
+): fc.Arbitrary<FaultPlan> {
+  const { faults, requests = usualRequests(faults) } = knownOptions("faultPlans", options, {
+    faults: true,
+    requests: true,
+  })
   const kinds = kindsIn(faults).filter((kind) => lackOf(kind, requests) === undefined)
   if (kinds.length === 0) return fc.constant([])
   const inFamily = (...families: string[]): readonly FaultKind[] =>

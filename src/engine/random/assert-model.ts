@@ -25,6 +25,9 @@ export function modelRun<S extends object>(
   return runsOf(newRunSetup(model, properties, options))
 }
 
+/** Returns the lines that show a counterexample. */
+type Describe = (violation: Violation, seed: number) => readonly string[]
+
 const runsOf = <S extends object>(setup: RunSetup<S>): fc.Arbitrary<Run> =>
   new RunArbitrary({ ...setup, shrinkTo: "thorough", shouldStop: () => false }, noObserver as RunObserver<S>)
 
@@ -38,9 +41,10 @@ export function assertModel<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
   parameters: fc.Parameters<[Run]> & RunOptions = {},
+  describe: Describe = stepLines,
 ): void {
   const { depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax, ...others } = parameters
-  const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties) } = others
+  const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties, describe) } = others
   checkOptions({ runs: numRuns })
   const options = defined({ depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax })
   const setup = newRunSetup(model, properties, options)
@@ -66,21 +70,21 @@ export function assertModel<S extends object>(
 /** More than the 100 of fast-check, since bugs of protocols are rare. A number that was configured for all tests wins. */
 const usualRuns = (): number => fc.readConfigureGlobal()?.numRuns ?? 1_000
 
-function report<S>(details: fc.RunDetails<[Run]>, properties: readonly Property<S>[]): void {
+function report<S>(details: fc.RunDetails<[Run]>, properties: readonly Property<S>[], describe: Describe): void {
   if (!details.failed) return
   const violation = details.counterexample?.[0].violation
   if (violation === undefined) throw new Error(fc.defaultReportMessage(details))
   const says = properties.find(({ name }) => name === violation.property)?.says ?? ""
   const replay = JSON.stringify({ seed: details.seed, path: details.counterexamplePath, endOnFailure: true })
   const verbose = details.verbose === fc.VerbosityLevel.None ? [] : [fc.defaultReportMessage(details)]
-  throw new Error([...linesOf(violation, says), `To see it again: ${replay}`, ...verbose].join("\n"))
+  const headline = `Property ${violation.property} is violated: ${says}`
+  throw new Error([headline, ...describe(violation, details.seed), `To see it again: ${replay}`, ...verbose].join("\n"))
 }
 
-function linesOf({ property, where, steps, healing, unsettledAfter }: Violation, says: string): readonly string[] {
+function stepLines({ where, steps, healing, unsettledAfter }: Violation): readonly string[] {
   const settled =
     unsettledAfter === undefined ? "until nothing is left to do" : `and not settled after ${unsettledAfter} steps`
   return [
-    `Property ${property} is violated: ${says}`,
     `Where: ${JSON.stringify(where)}`,
     `After ${steps.length} steps:`,
     ...steps.map(line),

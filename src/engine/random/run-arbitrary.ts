@@ -3,6 +3,7 @@ import type { EnabledStep } from "../model.ts"
 import { enabledAmong } from "../walk.ts"
 import { confirmRun, type Judged } from "./confirm-run.ts"
 import { type DrawnRun, drawRun, type Run, type RunObserver } from "./draw-run.ts"
+import { judgeRun } from "./judge-run.ts"
 import type { RunSetup } from "./run-setup.ts"
 import { isShortest, type Shrunk, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { newTraceTester, type TraceTester } from "./trace-tester.ts"
@@ -78,9 +79,19 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
     for (let size = steps.length; size > 0; size = Math.floor(size / 2)) {
       for (let from = 0; from < steps.length; from += size) {
         const left = enabledAmong(this.#setup.model, [...steps.slice(0, from), ...steps.slice(from + size)])
-        yield runValue({ steps: left }, "drawn", steps.length)
+        yield runValue(this.#judged(left), "drawn", steps.length)
       }
     }
+  }
+
+  /** Fewer steps can violate a property that the whole run kept. */
+  #judged(steps: readonly EnabledStep<S>[]): DrawnRun<S> {
+    if (this.#setup.properties.length === 0) return { steps }
+    const { violation } = judgeRun(
+      this.#setup,
+      steps.map(({ action, choice }) => ({ action, choice })),
+    )
+    return violation === undefined ? { steps } : { steps: enabledAmong(this.#setup.model, violation.steps), violation }
   }
 
   #contextOf({ steps }: Run): Context<S> {

@@ -1,3 +1,4 @@
+import { isRecord } from "../../support/collections.ts"
 import { plain } from "../../support/nearest.ts"
 import type { Path } from "../../support/problem.ts"
 import { keysAt, type Shape, shapesAt } from "../../support/shape.ts"
@@ -13,7 +14,7 @@ import type { KnownSetting } from "./system.ts"
  * still reported where they were written.
  */
 export function asMeant(document: SpecDocument, shape: Shape, settings: readonly KnownSetting[]): SpecDocument {
-  return isFields(document.data) ? new Reading(document, shape, settings).document() : document
+  return isRecord(document.data) ? new Reading(document, shape, settings).document() : document
 }
 
 /** A key with its value, and where it was written. */
@@ -31,9 +32,6 @@ interface Borrowed {
 }
 
 type Fields = Record<string, unknown>
-
-const isFields = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value)
 
 /** Where the configuration is, which the names of settings are about. */
 const top = "config"
@@ -80,6 +78,7 @@ class Reading {
     const own = keysAt(this.#shape, at)
     const isOpen = shapesAt(this.#shape, at).some((shape) => typeof shape.additionalProperties === "object")
     for (const { key, value, from } of entries) {
+      if (value === undefined) continue
       const known = at[0] === top ? settingIn(this.#settings, at.slice(1), key) : undefined
       const isOwn = isOpen || own.includes(key)
       if (known?.setting.is !== undefined && !isOwn) this.#borrow(known.setting, at, { ...known, key, value, from })
@@ -123,7 +122,7 @@ class Reading {
     }
     const above = path.slice(0, star)
     const written = partAt(data, above)
-    if (written !== undefined && !isFields(written)) return false
+    if (written !== undefined && !isRecord(written)) return false
     const [{ default: standard = {} } = {}] = shapesAt(this.#shape, above)
     const all = fieldsAt(data, above)
     if (written === undefined) Object.assign(all, structuredClone(standard))
@@ -148,7 +147,7 @@ class Reading {
 export function fieldsAt(data: Fields, path: Path): Fields {
   let fields = data
   for (const key of path) {
-    if (!Object.hasOwn(fields, key) || !isFields(fields[key])) fields[key] = {}
+    if (!Object.hasOwn(fields, key) || !isRecord(fields[key])) fields[key] = {}
     fields = fields[key] as Fields
   }
   return fields
@@ -156,13 +155,13 @@ export function fieldsAt(data: Fields, path: Path): Fields {
 
 /** What a value has by name: a map, or a list of names where a map of maps is expected, such as `topics: [orders]`. */
 function entriesOf(value: unknown, shapes: readonly Shape[], from: Path): readonly Entry[] | undefined {
-  if (isFields(value)) return Object.entries(value).map(([key, part]) => ({ key, value: part, from: [...from, key] }))
+  if (isRecord(value)) return Object.entries(value).map(([key, part]) => ({ key, value: part, from: [...from, key] }))
   const isMapOfMaps = shapes.some(({ additionalProperties: one }) => typeof one === "object" && one.type === "object")
   if (!isMapOfMaps || value === null || value === undefined) return undefined
   const entries = (Array.isArray(value) ? value : [value]).map((one: unknown, index): Entry | undefined => {
     const place = Array.isArray(value) ? [...from, index] : from
     if (typeof one === "string") return { key: one, value: {}, from: place }
-    if (!isFields(one) || typeof one.name !== "string") return undefined
+    if (!isRecord(one) || typeof one.name !== "string") return undefined
     const { name, ...rest } = one
     return { key: name, value: rest, from: place }
   })

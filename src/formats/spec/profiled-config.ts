@@ -1,34 +1,75 @@
 import { z } from "zod"
+import { isRecord } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import type { Path } from "../../support/problem.ts"
-import { partAt } from "../../support/validate.ts"
+import { dotted, type Path } from "../../support/problem.ts"
+import { shapeOf } from "../../support/shape.ts"
+import { mistakesIn, partAt } from "../../support/validate.ts"
+import { documentOf } from "../../support/yaml/document.ts"
+import { asMeant } from "./as-meant.ts"
 import { choicesOf, profileIn, profilePath } from "./configuration.ts"
+import { hintsFor } from "./known-settings.ts"
 import { newerThan } from "./newer-features.ts"
 import { isSwitchedOff } from "./optional-part.ts"
+import { otherBudgets } from "./other-budgets.ts"
 import { plainSchemas } from "./plain-config.ts"
 import { profileFor } from "./profiles.ts"
 import type { System } from "./system.ts"
 
 /**
- * The schema of one of the systems, which also applies the profile that a configuration names. A model's own schema cannot,
- * because models read no files. The result is a schema of the same class, so it keeps members such as `shape`, which
- * `z.preprocess` would lose.
+ * The schema of one of the systems, which reads a configuration as a scenario file does: with Kafka's keys, the same messages,
+ * and the profile that it names. A model's own schema cannot, because models read no files.
+ * The result is a schema of the same class, so it keeps members such as `shape`, which `z.preprocess` would lose.
  */
 export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems: readonly System[]): Schema {
   const system = systems.find(({ config }) => config === schema)
-  if (system?.profileAt === undefined) return schema
+  if (system === undefined) return schema
   const base: z.core.$constructor<z.ZodType> = schema._zod.constr as z.core.$constructor<z.ZodType>
   const Profiled = z.core.$constructor<z.ZodType>("ProfiledConfig", (instance, definition) => {
     base.init(instance, definition)
     const { parse } = instance._zod
     instance._zod.parse = (payload, context) => {
-      payload.value = withProfile(payload, system, systems)
+      payload.value = meantConfig(system, payload.value)
+      payload.value = withOtherBudgets(system, withProfile(payload, system, systems))
       return parse(payload, context)
     }
+    rewordErrors(instance, system)
   })
   const profiled = new Profiled(schema.def)
   plainSchemas.set(profiled, schema)
   return profiled as Schema
+}
+
+function meantConfig({ name, config: schema, knownSettings = [] }: System, config: unknown): unknown {
+  const shape = { type: "object", properties: { config: shapeOf(schema) } }
+  return partAt(asMeant(documentOf({ config }, name), shape, knownSettings).data, ["config"])
+}
+
+function withOtherBudgets(system: System, written: unknown): unknown {
+  if (!isRecord(written) || typeof written.otherBudgets !== "number") return written
+  const { otherBudgets: times, ...config } = written
+  return otherBudgets(documentOf({ config }, system.name), system, times).reduce<unknown>(
+    (data, { path, value }) => withValue(data, path, value),
+    config,
+  )
+}
+
+/** An error stays a `ZodError` with its `issues`. Only the message changes, which would be a dump of them. */
+function rewordErrors(schema: z.ZodType, system: System): void {
+  const safeParse: z.ZodType["safeParse"] = (data, context) => {
+    const result = z.safeParse(schema, data, context)
+    if (result.success) return result
+    const shape = shapeOf(system.config)
+    const mistakes = mistakesIn(result.error, { shape, data: meantConfig(system, data), hint: hintsFor(shape, system) })
+    result.error.message = mistakes.map(({ path, says }) => `${dotted(["config", ...path])}: ${says}`).join("\n")
+    return result
+  }
+  schema.safeParse = safeParse
+  schema.parse = (data, context) => {
+    const result = safeParse(data, context)
+    if (result.success) return result.data
+    Error.captureStackTrace(result.error, schema.parse)
+    throw result.error
+  }
 }
 
 /** The input with the profile's values for the choices that it leaves out. Adds an issue for each setting that the release lacks. */

@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
+import { knownOptions } from "../../support/known-options.ts"
 import { suggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type Problem, refusal } from "../../support/problem.ts"
@@ -13,6 +14,7 @@ import { type Chosen, chosenIn } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
 import { correctionsOf, guaranteedDespite, isSetBy, type KnownDefect, readKnownDefects } from "./known-defects.ts"
 import { hintsFor } from "./known-settings.ts"
+import { customModelPrefix, withOrigin } from "./model-origin.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { type Override, override } from "./overrides.ts"
@@ -48,6 +50,8 @@ export interface Scenario {
   readonly chosen?: Chosen
   readonly allowedLosses: AllowedLosses
   readonly run: RunSettings
+  /** These fields as they were read, so that `search` notices which of them a program has replaced. */
+  readonly asRead?: Pick<Scenario, "config" | "model" | "properties" | "allProperties">
 }
 
 /**
@@ -57,12 +61,10 @@ export interface Scenario {
 export function readScenario(
   path: string,
   systems: readonly System[],
-  {
-    overrides = [],
-    shownAs = path,
-    root = packageRoot,
-  }: { readonly overrides?: readonly Override[]; readonly shownAs?: string; readonly root?: string } = {},
+  options: { readonly overrides?: readonly Override[]; readonly shownAs?: string; readonly root?: string } = {},
 ): Scenario {
+  knownOptions("readScenario", options, { overrides: true, shownAs: true, root: true })
+  const { overrides = [], shownAs = path, root = packageRoot } = options
   return scenarioOf({ ...readDocument(path), file: shownAs }, systems, overrides, root)
 }
 
@@ -84,12 +86,15 @@ export function scenarioOf(
   const { config, notes, isChosen } = configuration
   const { model, properties } = build(system, config, document)
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
-  const propertyNames = names === "all" || names.includes("all") ? null : names
+  const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
+  const propertyNames = names === "all" || names.includes("all") ? null : [...new Set([...names, ...ownNames])]
   const variations = readVariations(document, vary, system, configuration)
   const listed = readKnownDefects(document, written.knownDefects ?? [], { system, config, root })
   const unexcusedDefects = listed.filter((defect) => isSetBy(defect, configuration.set))
   const knownDefects = listed.filter((defect) => !unexcusedDefects.includes(defect))
   checkAllowedLosses(document, allowedLosses, system, config, variations)
+  const selected =
+    propertyNames === null ? guaranteedDespite(listed, system, config) : chosen(document, properties, propertyNames)
   return {
     file: document.file,
     about: written.about,
@@ -111,13 +116,13 @@ export function scenarioOf(
       ...notesOnSeed(partAt(document.data, ["run", "seed"]), written.run?.seed),
     ],
     model,
-    properties:
-      propertyNames === null ? guaranteedDespite(listed, system, config) : chosen(document, properties, propertyNames),
+    properties: selected,
     allProperties: properties,
     ...{ propertyNames, variations, knownDefects, unexcusedDefects, allowedLosses },
     tracesMaySet: readTracesMaySet(document, written.tracesMaySet ?? [], system, configuration),
     chosen: chosenIn(system, configuration, model, variations),
     run: written.run ?? {},
+    asRead: { config, model, properties: [...selected], allProperties: properties },
   }
 }
 
@@ -128,7 +133,8 @@ export function withConfig(scenario: Scenario, config: unknown, model = scenario
     allProperties,
     scenario.properties.map(({ name }) => name),
   )
-  return { ...scenario, config, model, properties, allProperties }
+  const built = { config, model, properties, allProperties }
+  return { ...scenario, ...built, asRead: built }
 }
 
 /** A scenario that should pass: its known bugs are fixed, and no fault with an allowed loss happens. */
@@ -167,7 +173,10 @@ export function systemOf(
   const found = systems.find((system) => system.name === name)
   if (found !== undefined) return found
   const valid = systems.map((system) => system.name)
-  const says = `model: expected a known model, found ${name}${suggestion(name, valid)}`
+  const hint = name.startsWith(customModelPrefix)
+    ? "; a test has written or changed this model, so replay it there with assertTraces(folder, { model, properties })"
+    : suggestion(name, valid)
+  const says = `model: expected a known model, found ${name}${hint}`
   throw refusal(code, document.file, [{ ...document.place(["model"]), says }])
 }
 
@@ -180,7 +189,7 @@ export function build(
 ): Pick<Scenario, "model" | "properties"> {
   try {
     const properties = propertiesByName(system, config)
-    return { model: system.model(config), properties }
+    return { model: withOrigin(system.model(config), { system, config }), properties }
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     throw refusal(code, document.file, [{ ...document.place(["config"], "key"), says: error.message }])

@@ -1,4 +1,5 @@
 import { invariant } from "../../support/errors.ts"
+import { knownOptions } from "../../support/known-options.ts"
 import { suggestion } from "../../support/nearest.ts"
 import { type Shape, shapeOf } from "../../support/shape.ts"
 import type { JudgedSystem } from "./judged-system.ts"
@@ -51,6 +52,7 @@ export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape
  * if (verdict === "violated") console.log(violation?.line, violation?.allowed)
  */
 export function judgeHistory(history: History, options: JudgeHistoryOptions = {}): HistoryReport {
+  knownOptions("judgeHistory", options, { config: true, shouldStop: true, onVerdict: true })
   const report = unlessStopped(() => reportBySystem(history, options))
   if (report !== undefined) return report
   options.onVerdict?.("undecided")

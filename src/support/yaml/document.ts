@@ -19,6 +19,14 @@ export interface SpecDocument {
   typed(path: Path): string | undefined
 }
 
+/** Data from a program. It has no lines, so errors name only `file` and the path. */
+export const documentOf = (data: unknown, file: string): SpecDocument => ({
+  file,
+  data,
+  place: () => ({ line: 0, column: 0 }),
+  typed: () => undefined,
+})
+
 /** Each scenario needs the package's own rules, bugs and profiles. They do not change, and parsing them takes about a second. */
 const shipped = new Map<string, SpecDocument>()
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { storeRoot, storeScenario } from "../../../../test/toy-store.ts"
 import { always, type Progress, replay, sometimes, type Violation } from "../../../engine/index.ts"
-import { assertScenario, search } from "../library.ts"
+import { assertScenario, search } from "../../../library/search.ts"
 import type { MetDefect } from "./report.ts"
 
 const root = storeRoot()

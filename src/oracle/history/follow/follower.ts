@@ -1,5 +1,6 @@
 import type { Model, Step } from "../../../engine/model.ts"
 import { initialState } from "../../../engine/walk.ts"
+import { knownOptions } from "../../../support/known-options.ts"
 import type { Observer } from "./observer.ts"
 import { newStateFinder, type Possible } from "./possible-states.ts"
 
@@ -50,8 +51,10 @@ const linesBetween = 256
 export function newFollower<S extends object, L>(
   model: Model<S>,
   observer: Observer<S, L>,
-  { statesMax = 20_000, linesMax = 20_000, keepsSteps = false }: FollowOptions = {},
+  options: FollowOptions = {},
 ): Follower<S, L> {
+  knownOptions("follow", options, { statesMax: true, linesMax: true, keepsSteps: true })
+  const { statesMax = 20_000, linesMax = 20_000, keepsSteps = false } = options
   const finder = newStateFinder(model, observer, { keepsSteps })
   let states: readonly Possible<S>[] = [{ state: initialState(model), last: undefined }]
   /** All states that were possible before the kept lines; undefined where they are not known. */

@@ -1,3 +1,5 @@
+import { QuorateError } from "../../../support/errors.ts"
+import { knownOptions } from "../../../support/known-options.ts"
 import { edn, isEdn } from "../jepsen/edn.ts"
 import { jepsenHistory } from "../jepsen/import.ts"
 import { isJepsenOperation } from "../jepsen/operation.ts"
@@ -24,7 +26,13 @@ export interface HistoryFileOptions {
 type Text = () => Iterable<string>
 
 /** Reads a history from a file, a pipe, or standard input (`-`). It may have one event per line, or an array of events. */
-export function historyInFile(path: string, { format, shouldStop = () => false }: HistoryFileOptions = {}): History {
+export function historyInFile(path: string, options: HistoryFileOptions = {}): History {
+  const { format, shouldStop = () => false } = knownOptions("historyInFile", options, {
+    format: true,
+    shouldStop: true,
+  })
+  if (format !== undefined && !historyFormats.includes(format))
+    throw new QuorateError("USAGE", `historyInFile: format: expected ${historyFormats.join(" or ")}, found ${format}`)
   const name = path === "-" ? "standard input" : path
   const { text, verify } = textOfFile(path, name, shouldStop)
   try {

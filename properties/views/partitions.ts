@@ -1,0 +1,66 @@
+import { replicaName } from "../../src/model/broker/names.ts"
+import { QuorateError } from "../../src/support/errors.ts"
+import { copyOf, type KafkaCluster, type Stored, storedPartitions } from "../kafka/stored-partitions.ts"
+
+/** A record at its offset. Producers number their records from 1, so `value` identifies one. */
+export interface RecordView {
+  readonly offset: number
+  readonly value: number
+}
+
+/** A broker's log of a partition. */
+export interface LogView {
+  /** The entries that are not deleted, each with the leader epoch in which it was appended. */
+  readonly records: readonly (RecordView & { readonly epoch: number })[]
+  readonly logStartOffset: number
+  readonly logEndOffset: number
+  readonly highWatermark: number
+}
+
+/** The names of the partitions that exist, such as `orders-0`. Topics that are being deleted are left out. */
+export const partitionsOf = (state: KafkaCluster): readonly string[] =>
+  storedPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))
+
+/** The leader in the committed metadata, or null. That broker may be down, or may not know yet. */
+export const leaderOf = (state: KafkaCluster, partition: string): number | null =>
+  findPartition(state, partition)?.leader ?? null
+
+/** The ISR in the committed metadata. */
+export const isrOf = (state: KafkaCluster, partition: string): readonly number[] =>
+  findPartition(state, partition)?.isr ?? []
+
+/** A broker's log, also while the broker is down. It is empty if the broker has no replica. */
+export function logOf(state: KafkaCluster, partition: string, broker: number): LogView {
+  const stored = findPartition(state, partition)
+  const replica = stored && copyOf(state, stored, broker)
+  if (!replica && state.brokers[broker] === undefined)
+    throw new QuorateError(
+      "USAGE",
+      `expected a broker, found ${broker}; valid: ${Object.keys(state.brokers).join(", ")}`,
+    )
+  const { log = [], logStart = 0, highWatermark = 0 } = replica ?? {}
+  const records = log.flatMap((entry, offset) =>
+    entry === null || offset < logStart ? [] : { offset, value: entry.value, epoch: entry.epoch },
+  )
+  return { records, logStartOffset: logStart, logEndOffset: log.length, highWatermark }
+}
+
+/** The records that were acknowledged with acks=all, without those that were deleted on purpose since. */
+export function acknowledgedRecords(state: KafkaCluster, partition: string): readonly RecordView[] {
+  const stored = findPartition(state, partition)
+  if (stored === undefined || stored.isBeingDeleted) return []
+  const deletedBelow = state.history.deletedBelow[`${stored.topicId}/${partition}`] ?? 0
+  return (state.history.acknowledged[stored.partition] ?? [])
+    .filter(({ topicId, offset }) => topicId === stored.topicId && offset >= deletedBelow)
+    .map(({ offset, value }) => ({ offset, value }))
+}
+
+/** Throws for a partition that can never exist, because a property about it would always hold. */
+function findPartition(state: KafkaCluster, name: string): Stored | undefined {
+  const stored = storedPartitions(state).find(({ partition }) => partition === name)
+  if (stored !== undefined || state.replicas[replicaName(1, name as Stored["partition"])] !== undefined) return stored
+  throw new QuorateError(
+    "USAGE",
+    `expected a partition of this cluster, found ${JSON.stringify(name)}. Take its name, TOPIC-NUMBER, from partitionsOf(state)`,
+  )
+}

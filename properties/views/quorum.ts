@@ -1,0 +1,73 @@
+import { logOf } from "../../src/model/kraft/quorum/voters.ts"
+import type { KraftCluster } from "../../src/model/kraft/state.ts"
+import { authoritativeTree, epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { QuorateError } from "../../src/support/errors.ts"
+
+/** A KRaft controller or a ZooKeeper server, as it sees the election. */
+export interface VoteView {
+  readonly id: number
+  readonly isUp: boolean
+  /** In ZooKeeper, the epoch of the last leader that it has synchronised with. */
+  readonly epoch: number
+  /** Whether it runs and acts as the leader. Another one may lead a later epoch. */
+  readonly isLeader: boolean
+  readonly votedFor: number | null
+}
+
+/** An entry of the metadata log at its offset, or a ZooKeeper transaction at its zxid. */
+export interface QuorumEntryView {
+  readonly position: number
+  readonly epoch: number
+}
+
+/** A session that has not expired. */
+export interface SessionView {
+  /** ZooKeeper's session id, or in KRaft the broker's id. */
+  readonly id: number
+  /** The process, such as `broker1` or `client2`. */
+  readonly owner: string
+  /** The paths of its ephemeral nodes. KRaft has none. */
+  readonly ephemerals: readonly string[]
+}
+
+/** Each controller or server with its vote. With `kraft.grain: log` the list is empty, because the quorum is one process. */
+export function votesOf(state: KraftCluster | ZooKeeperState): readonly VoteView[] {
+  if ("metadataLog" in state)
+    return Object.entries(state.quorum).map(([id, { isUp, epoch, role, votedFor }]) => ({
+      id: Number(id),
+      isUp,
+      epoch,
+      isLeader: isUp && role === "leader",
+      votedFor,
+    }))
+  return Object.entries(state.servers).map(([key, { up, role, leader, currentEpoch }]) => {
+    const id = Number(key)
+    const isLeader = up && role === "leading"
+    // Where an election is one step, a server has voted for its leader.
+    const votedFor = state.peers[id]?.election.vote?.leader ?? (isLeader ? id : leader)
+    return { id, isUp: up, epoch: currentEpoch, isLeader, votedFor }
+  })
+}
+
+/** The log of a controller or server, oldest first, as far as no snapshot has replaced it. */
+export function quorumLogOf(state: KraftCluster | ZooKeeperState, id: number): readonly QuorumEntryView[] {
+  const entries =
+    "metadataLog" in state
+      ? state.quorum[id] && logOf(state, id).map(({ offset, epoch = 0 }) => ({ position: offset, epoch }))
+      : state.servers[id]?.log.map(({ zxid }) => ({ position: zxid, epoch: epochOf(zxid) }))
+  if (entries === undefined) throw new QuorateError("USAGE", `expected an id from votesOf(state), found ${id}`)
+  return entries
+}
+
+/** ZooKeeper's committed sessions, or the brokers' sessions at the active KRaft controller. */
+export function sessionsOf(state: KraftCluster | ZooKeeperState): readonly SessionView[] {
+  if ("metadataLog" in state)
+    return state.controller.sessions.map((id) => ({ id, owner: `broker${id}`, ephemerals: [] }))
+  const { sessions, nodes } = authoritativeTree(state)
+  const paths = Object.keys(nodes).sort()
+  return Object.entries(sessions).map(([id, { client }]) => ({
+    id: Number(id),
+    owner: client,
+    ephemerals: paths.filter((path) => nodes[path]?.ephemeralOwner === Number(id)),
+  }))
+}

@@ -1,0 +1,119 @@
+import { systems } from "../../properties/systems.ts"
+import { variantsOf } from "../../src/cli/list/variants.ts"
+import { scenarioFile, scenarioNames } from "../../src/formats/spec/find-scenario.ts"
+import type { KnownSetting, System } from "../../src/formats/spec/system.ts"
+import { groupedBy } from "../../src/support/collections.ts"
+import { plain } from "../../src/support/nearest.ts"
+import { type Shape, shapeOf, shapesAt } from "../../src/support/shape.ts"
+import { partAt } from "../../src/support/validate.ts"
+import { readDocument } from "../../src/support/yaml/document.ts"
+
+const topicSection = "kafka.topics.*"
+
+const choiceTypeNames: Readonly<Record<string, string>> = {
+  kraft: "KraftChoices",
+  cluster: "ClusterChoices",
+  zookeeper: "ZooKeeperChoices",
+}
+
+/** The library's types that the compiler cannot infer, as source text by path. */
+export function generateLibraryTypes(): ReadonlyMap<string, string> {
+  const sources = new Map<string, string>()
+  function add(file: string, name: string, about: string, members: readonly string[]): void {
+    const lines = [`/** ${about} Written by \`npm run schema\`. */`, ...block(`export interface ${name}`, members), ""]
+    sources.set(`src/library/generated/${file}.ts`, lines.join("\n"))
+  }
+  add("scenarios", "BundledScenarios", "The model of each bundled scenario.", scenarioNames().map(scenarioMember))
+  add(
+    "settings",
+    "RealSettings",
+    "Kafka's and ZooKeeper's keys, by model and section.",
+    systems.flatMap(settingMembers),
+  )
+  for (const system of systems) {
+    const name = choiceTypeNames[system.name]
+    if (name !== undefined) add(`${system.name}-choices`, name, "The choice of each action.", choiceMembers(system))
+  }
+  return sources
+}
+
+const block = (head: string, members: readonly string[]): string[] => [
+  `${head} {`,
+  ...members.map((line) => `  ${line}`),
+  "}",
+]
+
+function union(types: readonly string[]): string {
+  const needed = types.includes("string") ? types.filter((type) => !type.startsWith('"')) : types
+  return [...new Set(needed)].sort().join(" | ") || "unknown"
+}
+
+const scenarioMember = (name: string): string =>
+  `"${name}": "${partAt(readDocument(scenarioFile(name).path).data, ["model"])}"`
+
+function settingMembers({ name, config, knownSettings = [] }: System): readonly string[] {
+  const shape = shapeOf(config)
+  const modelled = knownSettings.filter(({ is }) => is !== undefined)
+  // A topic takes `min.insync.replicas` too, as another spelling of its own key.
+  const perTopic = modelled
+    .filter((setting) => plain(setting.is ?? "") === plain(`${topicSection}.${setting.name}`))
+    .map((setting) => ({ ...setting, in: topicSection }))
+  return [...groupedBy([...modelled, ...perTopic], (setting) => setting.in)].flatMap(([section, settings]) =>
+    block(`"${name}.${section}":`, [...new Set(settings.map((setting) => settingMember(setting, shape)))]),
+  )
+}
+
+function settingMember({ name, is = "", values, gather }: KnownSetting, shape: Shape): string {
+  if (gather !== undefined) return `[key: \`${name.replace("#", `\${number}`)}\`]: string | number`
+  const types =
+    values === undefined ? shapesAt(shape, is.split(".")).flatMap(typesOfShape) : Object.keys(values).map(typeOfWord)
+  return `"${name}"?: ${union(types)}`
+}
+
+function typesOfShape({ type = "unknown", enum: words, items = {} }: Shape): readonly string[] {
+  if (words !== undefined) return words.map((word) => JSON.stringify(word))
+  if (type === "array") return [...typesOfShape(items), `readonly (${union(typesOfShape(items))})[]`]
+  return [type === "integer" ? "number" : type]
+}
+
+function typeOfWord(word: string): string {
+  if (word === "*") return "number | string"
+  if (/^(true|false|-?\d+)$/.test(word)) return `${word} | "${word}"`
+  // Class names are listed in lower case, and written in any.
+  return /\.|assignor/.test(word) ? "string" : `"${word}"`
+}
+
+function choiceMembers(system: System): readonly string[] {
+  const actions = variantsOf(system).flatMap(({ model }) =>
+    model.actions.map(({ name, choices }) => ({
+      name,
+      choices: typeof choices === "function" ? [...choices(model.initial)] : choices,
+    })),
+  )
+  return [...groupedBy(actions, ({ name }) => name)]
+    .map(([name, variants]) => `${name}: ${typeOfValues(variants.flatMap(({ choices }) => choices))}`)
+    .sort()
+}
+
+function typeOfValues(values: readonly unknown[]): string {
+  const types: string[] = []
+  const lists: unknown[][] = []
+  const records: object[] = []
+  for (const value of values) {
+    if (value === null) types.push("null")
+    else if (Array.isArray(value)) lists.push(value)
+    else if (typeof value === "object") records.push(value)
+    else types.push(typeof value)
+  }
+  if (lists.length > 0) types.push(`ReadonlyArray<${typeOfValues(lists.flat())}>`)
+  if (records.length > 0) types.push(typeOfRecords(records))
+  return union(types)
+}
+
+function typeOfRecords(records: readonly object[]): string {
+  const fields = [...new Set(records.flatMap(Object.keys))].map((key) => {
+    const values = records.map((record) => partAt(record, [key])).filter((value) => value !== undefined)
+    return `${key}${values.length < records.length ? "?" : ""}: ${typeOfValues(values)}`
+  })
+  return fields.length === 0 ? "Record<string, never>" : `{ ${fields.join("; ")} }`
+}

@@ -1,0 +1,121 @@
+import { readdirSync, statSync } from "node:fs"
+import { join } from "node:path"
+import type { Model, Property } from "../engine/index.ts"
+import { enabledAmong } from "../engine/walk.ts"
+import { extendSystems } from "../formats/spec/extension.ts"
+import { originOf } from "../formats/spec/model-origin.ts"
+import { settingsOf } from "../formats/spec/variations.ts"
+import { type Judgement, judgeTrace } from "../formats/trace/judge.ts"
+import { readTrace, type Trace } from "../formats/trace/read.ts"
+import { storyText } from "../formats/trace/story-text.ts"
+import type { TraceStep } from "../formats/trace/trace.ts"
+import type { Rules } from "../model/rules.ts"
+import { QuorateError } from "../support/errors.ts"
+import { knownOptions } from "../support/known-options.ts"
+import { systems } from "./models.ts"
+import { customOrigin } from "./traces.ts"
+
+/** Options of `assertTraces`. */
+export interface AssertTracesOptions<S extends object = object> {
+  /** Your own properties. Each is checked on every trace, beside the property that the trace names. */
+  readonly properties?: readonly Property<never>[]
+  /** The replaced rules with which the traces run. */
+  readonly rules?: Rules
+  /** A model that you have written or changed, if the traces were found in one. */
+  readonly model?: Model<S>
+  /** Changes the configuration of each trace, as `--set` does: `{ "kafka.min.insync.replicas": 2 }`. */
+  readonly set?: Readonly<Record<string, unknown>>
+  /** `fixed`, the default: no trace may violate a property. `violated`: each must still violate the one that it names. */
+  readonly expect?: "fixed" | "violated"
+  /** Skips the steps that your fix has made impossible, and checks the others. By default such a step fails the assertion. */
+  readonly skipImpossibleSteps?: boolean
+}
+
+/**
+ * Replays all traces in a folder and below it as regression tests, and returns their paths. Throws with the timeline of each one
+ * that violates a property. It also throws if there is no trace, or if one no longer runs.
+ *
+ * @example
+ * test("old counterexamples stay fixed", () => { assertTraces("traces", { properties, rules }) })
+ */
+export function assertTraces<S extends object>(
+  folder: string,
+  options: AssertTracesOptions<S> = {},
+): readonly string[] {
+  checkOptions(options)
+  const { properties, rules, model, set = {} } = options
+  const extended = extendSystems(model === undefined ? systems : [customOrigin(model).system], { properties, rules })
+  const files = traceFilesIn(folder)
+  const failures = files.flatMap((file) => {
+    try {
+      const failure = failureOf(readTrace(file, extended, settingsOf(set)), options)
+      return failure === undefined ? [] : `${file}: ${failure}`
+    } catch (error) {
+      if (!(error instanceof QuorateError)) throw error
+      return error.message.startsWith(file) ? error.message : `${file}: ${error.message}`
+    }
+  })
+  if (failures.length === 0) return files
+  throw new Error([`Failed traces in ${folder}: ${failures.length} of ${files.length}`, ...failures].join("\n\n"))
+}
+
+function checkOptions<S extends object>(options: AssertTracesOptions<S>): void {
+  if (options?.model !== undefined && originOf(options.model) !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      "assertTraces takes no scenario or built-in model, because each trace has its own configuration. Pass { properties, rules }, and change settings with { set }",
+    )
+  const { expect = "fixed" } = knownOptions("assertTraces", options, {
+    properties: true,
+    rules: true,
+    model: true,
+    set: true,
+    expect: true,
+    skipImpossibleSteps: true,
+  })
+  if (expect !== "fixed" && expect !== "violated")
+    throw new QuorateError("USAGE", `assertTraces: expect: expected fixed or violated, found ${expect}`)
+}
+
+function traceFilesIn(folder: string): readonly string[] {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new QuorateError("FILE", `${folder}: there is no such folder`)
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
+    /\.(ya?ml|json)$/i.test(name),
+  )
+  if (names.length === 0)
+    throw new QuorateError("FILE", `${folder}: expected a trace, found none. Save one with the option traceDir`)
+  return names.sort().map((name) => join(folder, name))
+}
+
+function failureOf<S extends object>(read: Trace, options: AssertTracesOptions<S>): string | undefined {
+  const possible = enabledAmong(read.model, read.data.steps) as readonly TraceStep[]
+  const steps = options.skipImpossibleSteps && possible.length > 0 ? possible : read.data.steps
+  // With overrides or replaced rules, `judgeTrace` would skip impossible steps unasked.
+  const { base = read.system, properties = [] } = read.system.extension ?? {}
+  const trace = { ...read, system: base, data: { ...read.data, steps: [...steps] }, overrides: [] }
+  const judgement = judgeTrace(trace)
+  if (judgement.kind === "refused") {
+    const { index, step, why } = judgement.refusal
+    const advice =
+      possible.length === 0
+        ? "None of its steps is possible"
+        : "If your fix rules that step out, pass skipImpossibleSteps: true"
+    return `the trace no longer runs: step ${index + 1}, ${step.action}: ${why}. ${advice}`
+  }
+  if (judgement.kind === "unreached") return `the goal ${trace.property.name} is no longer reached`
+  if (options.expect === "violated")
+    return judgement.kind === "fixed" ? `${trace.property.name} is no longer violated` : undefined
+  if (judgement.kind === "violated") return violationText(trace, judgement)
+  for (const property of properties) {
+    const other = judgeTrace({ ...trace, property })
+    if (other.kind === "violated") return violationText({ ...trace, property }, other)
+  }
+  return undefined
+}
+
+function violationText({ model, property, data }: Trace, found: Extract<Judgement, { kind: "violated" }>): string {
+  const steps = data.steps.slice(0, found.step)
+  const violation = { ...found, property: property.name, steps, length: steps.length, shortest: null }
+  return `Property ${property.name} is violated: ${property.says}\n${storyText(model, violation)}`
+}

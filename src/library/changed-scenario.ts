@@ -1,0 +1,93 @@
+import { checkProperties } from "../engine/check-model.ts"
+import { sameData } from "../engine/data.ts"
+import type { Property } from "../engine/index.ts"
+import { originOf } from "../formats/spec/model-origin.ts"
+import { type Scenario, withConfig } from "../formats/spec/scenario.ts"
+import { runSchema } from "../formats/spec/scenario-schema.ts"
+import { propertiesByName, type System } from "../formats/spec/system.ts"
+import { QuorateError } from "../support/errors.ts"
+import { checkDocument } from "../support/validate.ts"
+import { documentOf } from "../support/yaml/document.ts"
+import { propertiesNamed } from "./checks.ts"
+
+/** A search builds its models and properties from `system`. So this moves there what a user has replaced in `{ ...scenario, … }`. */
+export function applyChanges(caller: string, given: Scenario, added: readonly Property<object>[]): Scenario {
+  checkKeys(caller, given)
+  checkProperties(added)
+  checkProperties([...given.properties, ...added])
+  const document = documentOf(given, caller)
+  const run = checkDocument(document, runSchema, { at: ["run"] })
+  const isAsRead = given.config === given.asRead?.config
+  const config = isAsRead ? given.config : checkDocument(document, given.system.config, { at: ["config"] })
+  const scenario = withModel(caller, withProperties(caller, { ...given, config, run }, added))
+  return withConfig(scenario, config)
+}
+
+/** The properties of a scenario that its system does not have. */
+export function foreignProperties({ properties, allProperties, asRead }: Scenario): readonly Property<object>[] {
+  const known = asRead === undefined ? allProperties : [...asRead.properties, ...asRead.allProperties]
+  return properties.filter((one) => !known.includes(one))
+}
+
+/** A scenario is built already, so it has no use for these keys of a definition or of the options. */
+const misplacedKeys = ["rules", "vary", "otherBudgets", "extends", "budgets", "kafka", "runs", "seed", "depth"]
+
+function checkKeys(caller: string, scenario: Scenario): void {
+  if (scenario?.system === undefined)
+    throw new QuorateError("USAGE", `${caller}: expected a scenario. Build one with defineScenario or readScenario`)
+  const misplaced = misplacedKeys.find((key) => key in scenario)
+  if (misplaced !== undefined)
+    throw new QuorateError(
+      "USAGE",
+      `${caller}: ${misplaced} has no effect on a finished scenario. Set it with defineScenario`,
+    )
+}
+
+function withProperties(caller: string, scenario: Scenario, added: readonly Property<object>[]): Scenario {
+  const { system: base, config, asRead = scenario } = scenario
+  const own = [...foreignProperties(scenario), ...added]
+  const isShadowed = ({ name }: Property<object>): boolean => own.some((one) => one.name === name)
+  const builtIn = propertiesByName(base, config)
+  const shadowed = builtIn.find(isShadowed)
+  if (shadowed !== undefined && scenario.variations.length > 0)
+    throw new QuorateError(
+      "USAGE",
+      `${caller}: the built-in property ${shadowed.name} is made anew for each cluster. Select it with defineScenario({ properties: ["${shadowed.name}"] }), or rename yours`,
+    )
+  const { extension } = base
+  const system: System = {
+    ...base,
+    ...(extension && {
+      extension: { ...extension, properties: extension.properties.filter((one) => scenario.properties.includes(one)) },
+    }),
+    properties: (one) => [...base.properties(one).filter((property) => !isShadowed(property)), ...own],
+    unpromised: (one) => base.unpromised?.(one).filter((property) => !isShadowed(property)) ?? [],
+  }
+  const selected = scenario.properties.filter((one) => !own.includes(one))
+  const isAsRead = sameData(namesOf(selected), namesOf(asRead.properties))
+  const names = isAsRead ? scenario.propertyNames : namesOf(selected)
+  const kept = names === null ? selected : propertiesNamed(builtIn, names)
+  const properties = [...kept.filter((one) => !isShadowed(one)), ...own]
+  return { ...scenario, system, properties, propertyNames: names && [...names, ...namesOf(own)] }
+}
+
+const namesOf = (properties: readonly Property<object>[]): string[] => properties.map(({ name }) => name)
+
+/** A model that no system builds has only one configuration. So it is searched as it is, without generated clusters. */
+function withModel(caller: string, scenario: Scenario): Scenario {
+  const { model, system, config, run, variations, knownDefects, asRead } = scenario
+  const origin = originOf(model)
+  const isOfSystem = origin?.system.model === system.model && sameData(origin.config, config)
+  if (model === asRead?.model || isOfSystem) return scenario
+  if (variations.length > 0 || knownDefects.length > 0 || run.strategy === "mixed")
+    throw new QuorateError(
+      "USAGE",
+      `${caller} cannot use a replaced model, because this scenario builds a model for each cluster and each known bug. Replace a rule with defineScenario({ rules }), or check your model with assertModel(model, scenario.properties)`,
+    )
+  return {
+    ...scenario,
+    system: { ...system, model: () => model },
+    run: { ...run, strategy: run.strategy ?? "swarm" },
+    chosen: { rules: [], budgets: [] },
+  }
+}

@@ -1,0 +1,125 @@
+import type { z } from "zod"
+import type { Property } from "../engine/index.ts"
+import { extendSystems } from "../formats/spec/extension.ts"
+import { findScenario } from "../formats/spec/find-scenario.ts"
+import type { Override } from "../formats/spec/overrides.ts"
+import { withValue } from "../formats/spec/profiled-config.ts"
+import { type RunSettings, type Scenario, scenarioOf } from "../formats/spec/scenario.ts"
+import type { scenarioSchema } from "../formats/spec/scenario-schema.ts"
+import { settingsOf } from "../formats/spec/variations.ts"
+import type { Rules } from "../model/rules.ts"
+import { isRecord } from "../support/collections.ts"
+import { QuorateError } from "../support/errors.ts"
+import { knownOptions } from "../support/known-options.ts"
+import { dotted, type Path } from "../support/problem.ts"
+import { partAt } from "../support/validate.ts"
+import { documentOf, readDocument } from "../support/yaml/document.ts"
+import type { BundledScenarios } from "./generated/scenarios.ts"
+import { systems } from "./models.ts"
+import type { ConfigOf, ModelName, StateOf, StepOf, TypedScenario } from "./types.ts"
+
+type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T
+type FileKeys = DeepReadonly<Partial<z.input<typeof scenarioSchema>>>
+
+/** The keys of a scenario file, with your own properties and rules. */
+export interface ScenarioDefinition<Name extends ModelName> extends Omit<FileKeys, "model" | "config" | "properties"> {
+  /** What differs from the model's defaults. With `extends`, each value is applied as `--set` applies it. */
+  readonly config?: ConfigOf<Name>
+  /** Your own properties, and the names of built-in ones. Without a name, the usual ones are checked too; "none" omits them. */
+  readonly properties?: "all" | readonly (string | Property<StateOf<Name>>)[]
+  /** Functions that replace decisions of the protocol. */
+  readonly rules?: Rules
+}
+
+interface AnyDefinition extends Omit<FileKeys, "config" | "properties"> {
+  readonly extends?: string
+  readonly config?: unknown
+  readonly properties?: "all" | readonly (string | Property<never>)[]
+  readonly rules?: Rules
+}
+
+/** A bundled scenario tells its model. A file of your own needs `model` beside it. */
+type ScenarioSource<Name, Base> =
+  | { readonly model: Name; readonly extends?: string }
+  | { readonly model?: undefined; readonly extends: Base }
+
+type ModelOf<Name extends ModelName, Base extends keyof BundledScenarios> = [Name] extends [never]
+  ? BundledScenarios[Base]
+  : Name
+
+const caller = "defineScenario"
+
+/**
+ * Builds a scenario in code, from scratch (`model`) or from another scenario (`extends`).
+ *
+ * @example
+ * const scenario = defineScenario({ model: "kraft", config: { kafka: { "min.insync.replicas": 2 } }, properties: [mine] })
+ */
+export function defineScenario<Name extends ModelName = never, Base extends keyof BundledScenarios = never>(
+  definition: ScenarioSource<Name, Base> & NoInfer<ScenarioDefinition<ModelOf<Name, Base>>>,
+): TypedScenario<StateOf<ModelOf<Name, Base>>, StepOf<ModelOf<Name, Base>>>
+export function defineScenario(definition: object): unknown {
+  const {
+    extends: base,
+    properties = [],
+    rules,
+    ...keys
+  } = knownOptions<AnyDefinition>(caller, definition, {
+    model: true,
+    extends: true,
+    about: true,
+    config: true,
+    otherBudgets: true,
+    vary: true,
+    tracesMaySet: true,
+    knownDefects: true,
+    allowedLosses: true,
+    properties: true,
+    rules: true,
+    report: true,
+    run: true,
+  })
+  const listed = [properties].flat()
+  const names = listed.filter((one) => typeof one === "string")
+  const extended = extendSystems(systems, { properties: listed.filter((one) => typeof one !== "string"), rules })
+  const written = names.length === 0 ? keys : { ...keys, properties: names.filter((name) => name !== "none") }
+  const scenario =
+    base === undefined
+      ? scenarioOf(documentOf({ about: "A scenario in code", ...written }, caller), extended)
+      : extendScenario(base, written, extended)
+  checkRunSettings(keys.run ?? {}, scenario)
+  return scenario
+}
+
+function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, extended: typeof systems): Scenario {
+  const base = readDocument(findScenario(name).path).data as FileKeys
+  if (keys.model !== undefined && keys.model !== base.model)
+    throw badDefinition(`model: expected ${base.model}, which is the model of ${name}, found ${keys.model}`)
+  if (!isRecord(config)) throw badDefinition("config: expected an object")
+  const merged = { ...base, ...keys, ...(isRecord(keys.run) && { run: { ...base.run, ...keys.run } }) }
+  // `otherBudgets` means all that this definition does not name.
+  const data = keys.otherBudgets === undefined ? merged : withValue(merged, ["config", "budgets"], undefined)
+  try {
+    return scenarioOf(documentOf(data, caller), extended, overridesIn(config, base.config ?? {}, []))
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    throw new QuorateError(error.code, error.message.replace(/^--set /gm, `${caller}: config.`))
+  }
+}
+
+/** One override per value, so that the alternatives under `vary` cannot replace it. `transactions: {}` is a value too. */
+function overridesIn(value: unknown, base: object, path: Path): readonly Override[] {
+  if (value === undefined) return []
+  if (isRecord(value) && (Object.keys(value).length > 0 || partAt(base, path) !== undefined || path[0] === "budgets"))
+    return Object.entries(value).flatMap(([key, part]) => overridesIn(part, base, [...path, key]))
+  return settingsOf({ [dotted(path)]: value })
+}
+
+function checkRunSettings(given: RunSettings, { run: { engine = "random" } }: Scenario): void {
+  const ofOtherEngine: readonly (keyof RunSettings)[] =
+    engine === "random" ? ["maxStates"] : ["runs", "seed", "strategy"]
+  const unused = ofOtherEngine.find((key) => given[key] !== undefined)
+  if (unused !== undefined) throw badDefinition(`run.${unused} has no effect with run.engine: ${engine}`)
+}
+
+const badDefinition = (says: string): QuorateError => new QuorateError("BAD_SPEC", `${caller}: ${says}`)

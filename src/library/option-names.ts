@@ -1,0 +1,79 @@
+import type fc from "fast-check"
+import type { SearchOptions } from "../commands/check/mixed/search.ts"
+import type { ExhaustiveOptions, ExploreOptions, RunOptions } from "../engine/index.ts"
+import type { OptionNames } from "../support/known-options.ts"
+import type { TraceDirOption } from "./traces.ts"
+
+export const runOptions: OptionNames<RunOptions> = {
+  depth: true,
+  strategy: true,
+  healEvery: true,
+  healingStepsMax: true,
+  shrinkStatesMax: true,
+  certifyStatesMax: true,
+}
+
+export const exploreOptions: OptionNames<ExploreOptions> = {
+  ...runOptions,
+  runs: true,
+  seed: true,
+  path: true,
+  statesSeenMax: true,
+  extraRuns: true,
+  crew: true,
+  shard: true,
+  tallies: true,
+  shouldStop: true,
+  onProgress: true,
+}
+
+export const exhaustiveOptions: OptionNames<ExhaustiveOptions> = {
+  depth: true,
+  maxStates: true,
+  all: true,
+  symmetry: true,
+  healing: true,
+  verify: true,
+  memoryLeft: true,
+  kernelBytes: true,
+  checkpoint: true,
+  of: true,
+  crew: true,
+  shouldStop: true,
+  onProgress: true,
+}
+
+export const searchOptions: OptionNames<SearchOptions> = {
+  runs: true,
+  seed: true,
+  depth: true,
+  properties: true,
+  isEndless: true,
+  shouldStop: true,
+  onProgress: true,
+}
+
+export const assertModelOptions: OptionNames<fc.Parameters & RunOptions & TraceDirOption> = {
+  ...runOptions,
+  numRuns: true,
+  traceDir: true,
+  seed: true,
+  randomType: true,
+  maxSkipsPerRun: true,
+  timeout: true,
+  skipAllAfterTimeLimit: true,
+  interruptAfterTimeLimit: true,
+  markInterruptAsFailure: true,
+  skipEqualValues: true,
+  ignoreEqualValues: true,
+  path: true,
+  logger: true,
+  unbiased: true,
+  verbose: true,
+  examples: true,
+  endOnFailure: true,
+  reporter: true,
+  asyncReporter: true,
+  includeErrorInReport: true,
+  plugins: true,
+}

@@ -1,0 +1,151 @@
+import { check } from "../commands/check/check.ts"
+import type { SearchReport } from "../commands/check/mixed/report.ts"
+import type { SearchOptions } from "../commands/check/mixed/search.ts"
+import { givenSettings } from "../commands/check/options.ts"
+import type { Checked } from "../commands/check/outcome.ts"
+import type { Property, Step } from "../engine/index.ts"
+import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
+import { storyText } from "../formats/trace/story-text.ts"
+import { QuorateError } from "../support/errors.ts"
+import { knownOptions } from "../support/known-options.ts"
+import { applyChanges, foreignProperties } from "./changed-scenario.ts"
+import { idleRulesError } from "./checks.ts"
+import { searchOptions } from "./option-names.ts"
+import { saveFailure, type TraceDirOption, traceOf } from "./traces.ts"
+import type { TypedScenario, WithSteps } from "./types.ts"
+
+/** A scenario from `defineScenario` or `readScenario`, possibly with replaced fields. */
+type GivenScenario<S extends object, T extends Step> = Omit<TypedScenario<S, T>, "properties" | "allProperties"> &
+  Readonly<Record<"properties" | "allProperties", readonly Property<never>[]>>
+
+type ScenarioReport = SearchReport & {
+  /** The replaced rules that never changed an outcome. The verdict is then `undecided`. */
+  readonly idleRules?: readonly string[]
+}
+
+/**
+ * Searches a scenario for a property violation, as `quorate check` does. It generates random clusters, faults and requests within
+ * the scenario's limits, continues after each known bug, and shrinks the first new violation. The same scenario and options
+ * return the same report.
+ *
+ * @example
+ * const { verdict, counterexample } = search(defineScenario({ extends: "kraft" }), { runs: 200, seed: 1 })
+ */
+export function search<S extends object, T extends Step = Step>(
+  scenario: GivenScenario<S, T>,
+  options?: SearchOptions,
+): WithSteps<ScenarioReport, T>
+export function search(scenario: object, options: SearchOptions = {}): ScenarioReport {
+  return runSearch("search", scenario as Scenario, knownOptions("search", options, searchOptions))
+}
+
+/**
+ * Runs `search` as a test assertion. Throws with the timeline of a violation that is not a known bug. It also throws if the search
+ * is undecided, or never used one of your properties or rules. Only the goals that you gave to `defineScenario` must be reached.
+ *
+ * @example
+ * test("our cluster keeps acknowledged records", () => {
+ *   assertScenario(scenario, { runs: 200, traceDir: "traces" })
+ * })
+ */
+export function assertScenario<S extends object>(
+  given: GivenScenario<S, Step>,
+  options: SearchOptions & TraceDirOption = {},
+): SearchReport {
+  const scenario = given as unknown as Scenario
+  knownOptions("assertScenario", options, { ...searchOptions, traceDir: true })
+  const report = runSearch("assertScenario", scenario, options)
+  if (report.counterexample === undefined) {
+    assertDecided(scenario, report, options)
+    return report
+  }
+  const { model, properties, settings, violation } = report.counterexample
+  const says = properties.find(({ name }) => name === violation.property)?.says
+  const lines = [
+    `Property ${violation.property} is violated: ${says}`,
+    ...(settings.length === 0 ? [] : [`With these settings: ${settings.join(" ")}`]),
+    storyText(model, violation),
+    ...saveFailure(options.traceDir, () => traceOf(scenario, report, violation)),
+    ...(report.engine === "random" ? [`To see it again: ${JSON.stringify({ seed: report.seed })}`] : []),
+  ]
+  throw new Error(lines.join("\n"))
+}
+
+function runSearch(caller: string, given: Scenario, options: SearchOptions): ScenarioReport {
+  const { isEndless = false, properties = [] } = options
+  const scenario = applyChanges(caller, given, properties as readonly Property<object>[])
+  const run = runSettingsOf(scenario, options)
+  if (isEndless && run.strategy !== "mixed")
+    throw new QuorateError(
+      "USAGE",
+      `${caller}: isEndless needs the strategy mixed, and this search uses ${run.strategy}`,
+    )
+  // An earlier search of this scenario must not vouch for a rule.
+  scenario.system.extension?.differenceFlags.fill(0)
+  const isInterrupted = (): boolean => options.shouldStop?.() === true
+  const checked = check(
+    scenario,
+    { run, isEndless, deadlock: false, strict: false, search: {} },
+    {
+      err() {},
+      status() {},
+      now: () => 0,
+      isInterrupted,
+      memory: () => ({ used: 0, limit: Number.POSITIVE_INFINITY }),
+    },
+    { show: (progress) => options.onProgress?.(progress), end() {} },
+  )
+  const { searched, unused, idleRules } = checked
+  const report = { ...(searched?.report ?? singleClusterReport(checked)), ...(unused && { unused }) }
+  return report.violation === undefined && idleRules.length > 0
+    ? { ...report, verdict: "undecided", idleRules }
+    : report
+}
+
+/** Options that only random runs have replace the scenario's engine. */
+function runSettingsOf({ run }: Scenario, { runs, seed, depth, isEndless }: SearchOptions): RunSettings {
+  const isRandom = run.engine !== "exhaustive" || runs !== undefined || seed !== undefined || isEndless
+  return givenSettings(
+    isRandom ? { engine: "random", strategy: run.strategy ?? "mixed", runs, seed, depth } : { depth },
+  )
+}
+
+/** Gives the report of one engine the fields of a mixed search. An exhaustive report keeps its own fields too. */
+function singleClusterReport({ report, scenario, properties, changed = [], met = [] }: Checked): SearchReport {
+  const { config, model } = scenario
+  const { violation } = report
+  return {
+    seed: 0,
+    runs: 0,
+    steps: report.states.generated - 1,
+    ...report,
+    coverage: { goals: {}, healed: { runs: 0, steps: 0 }, ...report.coverage },
+    clusters: 1,
+    changedRules: [],
+    directedRuns: 0,
+    sweep: null,
+    knownDefects: met,
+    ...(violation && { counterexample: { config, model, properties, violation, settings: changed } }),
+  } as SearchReport
+}
+
+function assertDecided(scenario: Scenario, report: ScenarioReport, { properties = [] }: SearchOptions): void {
+  const failure = (says: string): QuorateError => new QuorateError("USAGE", `assertScenario ${says}`)
+  if (report.steps === 0)
+    throw failure(
+      `checked nothing: no run of ${scenario.file} took a step. Allow some faults or requests under config.budgets`,
+    )
+  if (scenario.properties.length + properties.length === 0)
+    throw failure("checked nothing: the scenario has no property")
+  if (report.idleRules !== undefined) throw idleRulesError("assertScenario", report.idleRules)
+  if (report.verdict === "undecided" && report.engine !== "random")
+    throw failure("is undecided: the exhaustive search ended early. Raise run.maxStates, or lower the budgets")
+  const defined = scenario.system.extension?.properties ?? []
+  const own = [...defined, ...foreignProperties(scenario), ...properties]
+  for (const { name, kind, verdict, runs } of report.properties) {
+    if (verdict === "unreached" && defined.some((one) => one.name === name))
+      throw failure(`never reached your goal ${name}. Allow the faults that it needs, or make more runs`)
+    if (kind !== "sometimes" && (verdict === "not-judged" || runs === 0) && own.some((one) => one.name === name))
+      throw failure(`never evaluated your property ${name}. Make more runs`)
+  }
+}

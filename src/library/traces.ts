@@ -1,0 +1,105 @@
+import { z } from "zod"
+import type { SearchReport } from "../commands/check/mixed/report.ts"
+import { type Model, type Property, type Report, replay, type Violation } from "../engine/index.ts"
+import { customModelPrefix, type ModelOrigin, originOf } from "../formats/spec/model-origin.ts"
+import { system } from "../formats/spec/system.ts"
+import { judgeTrace } from "../formats/trace/judge.ts"
+import type { TraceData } from "../formats/trace/trace.ts"
+import { traceFoundBy, traceOf as traceOfReport } from "../formats/trace/violation.ts"
+import { saveTrace as writeTrace } from "../formats/trace/write.ts"
+import { QuorateError } from "../support/errors.ts"
+
+export interface TraceDirOption {
+  /** The folder in which a failed assertion saves its trace. By default it saves none. */
+  readonly traceDir?: string | undefined
+}
+
+/** A scenario, or the parts of one in which a violation was found. */
+interface TraceOrigin<S extends object> extends ModelOrigin {
+  readonly model: Model<S>
+  readonly properties: readonly Property<never>[]
+  readonly file?: string | undefined
+}
+
+/**
+ * Turns a violation into a self-contained trace, which replays without its scenario. The trace records whether it needs your own
+ * property, rules or model.
+ *
+ * @example
+ * if (report.violation) saveTrace(traceOf(scenario, report, report.violation), "found")
+ */
+export function traceOf<S extends object>(scenario: TraceOrigin<S>, report: Report, violation: Violation): TraceData {
+  // `search` finds violations in clusters of its own.
+  const { counterexample, knownDefects = [] } = report as Partial<SearchReport>
+  const found = [counterexample, ...knownDefects].find((one) => one?.violation === violation)
+  const origin = { ...scenario, ...found } as TraceOrigin<S>
+  return traceOfReport(replayableOrigin(origin, violation), report, violation)
+}
+
+/** The same for a run of fast-check, which has no report. */
+export const traceOfRun = <S extends object>(origin: TraceOrigin<S>, violation: Violation, seed: number): TraceData =>
+  traceFoundBy({ by: "random", seed }, replayableOrigin(origin, violation), violation)
+
+/** Stands for a model that no system builds. */
+export const customOrigin = <S extends object>(model: Model<S>): ModelOrigin => ({
+  system: system({
+    name: `${customModelPrefix}${model.name}`,
+    about: "A model in a test",
+    config: z.strictObject({}),
+    model: () => model,
+    properties: () => [],
+  }),
+  config: {},
+})
+
+/** Names a system that really has the violation. */
+function replayableOrigin<S extends object>(
+  given: TraceOrigin<S>,
+  violation: Violation,
+): Required<TraceOrigin<object>> {
+  const model = given.model as unknown as Model<object>
+  const properties = given.properties as readonly Property<object>[]
+  const run = replay(model, violation.steps)
+  if (run.kind === "refused")
+    throw new QuorateError(
+      "USAGE",
+      `traceOf: step ${run.refusal.index + 1} is impossible in this model. Pass the model in which the violation was found`,
+    )
+  const property = properties.find(({ name }) => name === violation.property)
+  const candidates = [given, originOf(model)]
+  const { system, config } =
+    candidates.find((one) => one && reproduces(one, violation, property)) ?? customOrigin(model)
+  return { system, config, model, properties, file: given.file }
+}
+
+function reproduces({ system, config }: ModelOrigin, violation: Violation, property?: Property<object>): boolean {
+  const model = system.model(config)
+  if (replay(model, violation.steps).kind === "refused") return false
+  if (property === undefined) return true
+  const data = traceFoundBy(
+    { by: "hand" },
+    { system, config, model, properties: [property], file: undefined },
+    violation,
+  )
+  return judgeTrace({ file: "", data, system, config, notes: [], model, property, overrides: [] }).kind === "violated"
+}
+
+/**
+ * Writes a trace to `folder`, and returns its path. The file is named after the property, with a number added if a different trace
+ * has that name. `replayWith` gives the command in its header.
+ */
+export function saveTrace(trace: TraceData, folder: string, replayWith?: (path: string) => string): string {
+  const inTest = (): string => `assertTraces(${JSON.stringify(folder)}, { model, properties })`
+  return writeTrace(trace, folder, replayWith ?? (trace.model.startsWith(customModelPrefix) ? inTest : undefined))
+}
+
+/** Saves the trace of a failed assertion, and returns the lines that say so. An unwritable folder must not hide the failure. */
+export function saveFailure(traceDir: string | undefined, makeTrace: () => TraceData): readonly string[] {
+  if (traceDir === undefined) return []
+  try {
+    return [`Trace: ${saveTrace(makeTrace(), traceDir)}`]
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error
+    return [error.message]
+  }
+}

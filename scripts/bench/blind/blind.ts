@@ -4,7 +4,8 @@ import { type Bug, readBugs } from "../../../src/formats/spec/bugs.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { isForTuning, shuffled } from "../halves.ts"
 import { machine, report } from "../report.ts"
-import { type Examined, generalScenarios, hasTransactions, transactionScenarios } from "./examine.ts"
+import { compareDirected } from "./directed.ts"
+import { type Examined, generalScenarios, hasOldRule, hasTransactions, transactionScenarios } from "./examine.ts"
 import { examineAll } from "./examine-all.ts"
 import { partsTable } from "./parts-table.ts"
 
@@ -23,6 +24,8 @@ const { values, positionals: named } = parseArgs({
     groups: { type: "boolean", default: false },
     compaction: { type: "boolean", default: false },
     parts: { type: "boolean" },
+    directed: { type: "boolean" },
+    workers: { type: "string" },
     write: { type: "boolean" },
   },
 })
@@ -41,18 +44,23 @@ const sample =
         .filter((bug) => hasTransactions(bug) === transactions && (bug.model === "consumer-groups") === groups)
         .filter((bug) => (bug.model === "compaction") === compaction)
         .filter((bug) => !isGeneral || isTuned(bug) === (values.tuning === true))
+        .filter((bug) => !values.directed || hasOldRule(bug))
         .slice(0, Number(count))
 
-const lines = values.parts
-  ? partsTable([
-      ...(await examineAll<Bug, Record<string, Examined>>(sample, ({ id }) => [id, seed, seconds, "parts"])).values(),
-    ])
-  : table(await examineAll(sample, ({ id }) => [id, seed, seconds]))
-report(
-  values.parts ? "parts" : "blind",
-  [...lines, "", `Seed ${seed}. ${machine}`].join("\n"),
-  values.write === true && isGeneral,
-)
+const mode = values.directed ? "directed" : values.parts ? "parts" : "blind"
+report(mode, [...(await measure()), "", `Seed ${seed}. ${machine}`].join("\n"), values.write === true && isGeneral)
+
+async function measure(): Promise<readonly string[]> {
+  const workers = values.workers === undefined ? undefined : Number(values.workers)
+  if (mode === "directed") return compareDirected(sample, seed, seconds, workers)
+  if (mode === "blind") return table(await examineAll(sample, ({ id }) => [id, seed, seconds], workers))
+  const results = await examineAll<Bug, Record<string, Examined>>(
+    sample,
+    ({ id }) => [id, seed, seconds, mode],
+    workers,
+  )
+  return partsTable([...results.values()])
+}
 
 function table(results: ReadonlyMap<Bug, Examined>): readonly string[] {
   const limits = [...[5, 30].filter((limit) => limit < Number(seconds)), Number(seconds)]

@@ -11,11 +11,14 @@ import type { Examined } from "./examine.ts"
 export async function examineAll<T, R = Examined>(
   items: readonly T[],
   wordsOf: (item: T) => readonly string[],
+  workers?: number,
 ): Promise<ReadonlyMap<T, R>> {
   const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
   try {
     const script = join(buildOurs(directory), "scripts/bench/blind/one.js")
-    return new Map(await onAllCores(items, async (item) => [item, await examineOne<R>(script, wordsOf(item))] as const))
+    return new Map(
+      await onAllCores(items, async (item) => [item, await examineOne<R>(script, wordsOf(item))] as const, workers),
+    )
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }

@@ -12,8 +12,8 @@ export interface Difference {
   readonly length: number
 }
 
-/** All guards together cost as much as many steps, so a long run compares them only in so many states. */
-const guardComparisons = 3
+/** All guards together cost as much as many steps, so a long run compares them only in so many states and its last one. */
+const guardComparisons = 2
 
 /** Yields the differences along a run of `changed`: another start, another successor, or a step that only one model enables. */
 export function* findDifferences<S extends object>(
@@ -27,13 +27,13 @@ export function* findDifferences<S extends object>(
     const step = steps[length - 1]
     const signature = step && compareStep(original, states[length - 1] as S, step, state)
     if (signature !== undefined) yield { signature, length }
-    if ((steps.length - length) % stride !== 0) continue
+    if (length % stride !== 0 && length < steps.length) continue
     for (const disabled of compareGuards(changed, original, state)) yield { signature: disabled, length }
   }
 }
 
 /** The signature of a step that the original rejects, or that leads to another state there. */
-export function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
+function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
   const expected = unlessForeign(() => tryStep(original, before, step))
   if (expected === undefined) return `${step.action} is enabled`
   if (sameData(expected, after)) return undefined
@@ -41,7 +41,7 @@ export function compareStep<S extends object>(original: Model<S>, before: S, ste
 }
 
 /** The signatures of the steps that only the original enables. */
-export function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, state: S): readonly string[] {
+function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, state: S): readonly string[] {
   const expected = unlessForeign(() => enabledOf(original.actions, state)) ?? []
   return expected.flatMap((step) => {
     const own = findStep(changed, state, step)

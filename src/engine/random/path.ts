@@ -7,13 +7,9 @@ export interface RunPath<S> {
   readonly states: S[]
 }
 
-/** Takes those of the steps that are possible, from the initial state or from another one. */
-export function followSteps<S extends object>(
-  model: Model<S>,
-  steps: readonly Step[],
-  from: S = initialState(model),
-): RunPath<S> {
-  const path: RunPath<S> = { steps: [], states: [from] }
+/** Takes those of the steps that are possible. */
+export function followSteps<S extends object>(model: Model<S>, steps: readonly Step[]): RunPath<S> {
+  const path: RunPath<S> = { steps: [], states: [initialState(model)] }
   for (const step of steps) {
     const after = tryStep(model, path.states.at(-1) as S, step)
     if (after === undefined) continue

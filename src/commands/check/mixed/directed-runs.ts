@@ -1,17 +1,31 @@
 import type { Chance, Step } from "../../../engine/index.ts"
-import { shortenPrefix } from "../../../engine/random/shorten-prefix.ts"
-import { listChangedRules, undoRules } from "./changed-rules.ts"
+import { invariant } from "../../../support/errors.ts"
+import type { DifferingRun } from "./compare-rules.ts"
+import type { Budgets } from "./few-faults.ts"
 import type { Allotment } from "./guidance.ts"
-import { runsInJob } from "./jobs.ts"
 import { drawMoreBudgets, type Runs, usualDepth } from "./parts.ts"
 import type { Plan } from "./plan.ts"
 import { type Subjects, spentIn, type Variation } from "./subjects.ts"
 
-/** A fix may mask what a changed rule breaks. So this share of the tasks begins with no known bug fixed. */
-const unfixedShare = 0.25
-/** The share of the tasks that leave out the events which the difference does not need. The harm may need them. */
-const shortenedShare = 0.5
-const raceShare = 0.25
+/** The runs of a task share a model and a prefix. With fewer, building models would take most of the time. */
+const runsInTask = 6
+
+/** The shares of the tasks that do something. */
+const shares = {
+  /** Begin with no known bug fixed, since a fix may mask what a changed rule breaks. Such tasks take twice as long. */
+  unfixed: 0.2,
+  /** Continue with races instead of events. Both find about as many bugs per second. */
+  races: 0.35,
+  /** Prefer the faults and requests that led to the difference. */
+  favouring: 0.5,
+  /** Allow few other faults, since some properties are checked only then. */
+  narrowed: 0.3,
+  /** Allow more faults, if the run had few. A stored trace leaves none unspent. */
+  widened: 0.7,
+} as const
+
+/** A prefix may end so many steps before the difference, to vary how it comes about, or after it, to let it take effect. */
+const cutRange = { before: 8, after: 30 } as const
 
 /** Draws the tasks that continue a run from its difference. `corrected` are the known bugs that their job fixes. */
 export function* drawDirectedRuns(
@@ -21,40 +35,40 @@ export function* drawDirectedRuns(
   corrected: readonly string[],
   chance: Chance,
 ): Iterable<Runs> {
-  const subject = subjects(from.variation, true)
-  if (subject === undefined) return
-  const whole = from.steps.slice(0, from.length)
-  let shortened: readonly Step[] | undefined
-  const shorten = (): readonly Step[] => {
-    const original = subjects(undoRules(plan, from.variation, listChangedRules(plan)), true)
-    return original ? shortenPrefix(subject.model, original.model, whole, from.signature) : whole
-  }
-  for (let left = runs; left > 0; left -= runsInJob) {
-    const isShortened = chance.happens(shortenedShare)
-    if (isShortened) shortened ??= shorten()
-    const prefix = (isShortened && shortened) || whole
-    const spent = Object.fromEntries(spentIn(subject.model, prefix))
-    const narrows = plan.propertyNames === null && chance.happens(0.3)
-    const base = narrows ? spent : from.variation.budgets
-    const drawn: Variation = {
+  const tasks = runs / runsInTask
+  for (let left = Math.floor(tasks) + Number(chance.happens(tasks % 1)); left > 0; left -= 1) {
+    const subject = subjects(from.variation, true)
+    invariant(subject, "a run has settings that fit together")
+    const prefix = drawPrefix(from, chance)
+    const leading = from.steps.slice(0, Math.max(from.length, prefix.length))
+    const spent = Object.fromEntries(spentIn(subject.model, leading))
+    const budgets = drawBudgets(plan, from.variation, spent, chance)
+    const variation: Variation = {
       ...from.variation,
-      ...(base && chance.happens(narrows ? 1 : 0.7) && { budgets: drawMoreBudgets(plan, base, chance) }),
-      corrected: chance.happens(unfixedShare) ? [] : [...new Set([...from.variation.corrected, ...corrected])],
+      ...(budgets && { budgets }),
+      corrected: chance.happens(shares.unfixed) ? [] : [...new Set([...from.variation.corrected, ...corrected])],
     }
-    const strategy = chance.happens(raceShare) ? "races" : "events"
-    const part = strategy === "races" ? plan.system.quorum?.(subject.config)?.actions : undefined
-    const isInPart = part?.includes(prefix.at(-1)?.action ?? "")
+    const favoured = chance.happens(shares.favouring) ? Object.keys(spent) : []
+    const part = plan.system.quorum?.(subject.config)?.actions
     yield {
-      variation: subjects(drawn, true) === undefined ? from.variation : drawn,
-      strategy,
-      runs: Math.min(left, runsInJob),
+      variation: subjects(variation, true) === undefined ? from.variation : variation,
+      strategy: chance.happens(shares.races) ? "races" : "events",
+      runs: runsInTask,
       depth: plan.depth ?? prefix.length + usualDepth,
       seed: chance.below(2 ** 31),
-      focus: {
-        prefix,
-        ...(chance.happens(0.5) && { favoured: Object.keys(spent) }),
-        ...(part && isInPart && { part }),
-      },
+      focus: { prefix, favoured, ...(part?.includes(leading.at(-1)?.action ?? "") && { part }) },
     }
   }
+}
+
+/** An empty prefix keeps only the cluster and the fault types in which the rule matters. */
+function drawPrefix({ steps, length }: DifferingRun, chance: Chance): readonly Step[] {
+  const before = Math.max(0, length - 1 - chance.below(cutRange.before))
+  const after = length + chance.below(cutRange.after)
+  return steps.slice(0, chance.pick([0, before, length, length, length, after]))
+}
+
+function drawBudgets(plan: Plan, { budgets }: Variation, spent: Budgets, chance: Chance): Budgets | undefined {
+  if (plan.propertyNames === null && chance.happens(shares.narrowed)) return drawMoreBudgets(plan, spent, chance)
+  return budgets && chance.happens(shares.widened) ? drawMoreBudgets(plan, budgets, chance) : budgets
 }

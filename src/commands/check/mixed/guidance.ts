@@ -1,48 +1,73 @@
-import { hashOf } from "../../../engine/index.ts"
+import { bitsOf } from "../../../engine/index.ts"
+import type { Difference } from "../../../engine/random/differences.ts"
 import type { DifferingRun } from "./compare-rules.ts"
 import { seededChance } from "./parts.ts"
+import type { Plan } from "./plan.ts"
+
+/** Directed runs for each usual run, on average: from a job's own differences, and from those of the opening. */
+interface Effort {
+  readonly own: number
+  readonly inherited: number
+}
 
 /** What a job learns from the opening jobs about the changed rules. */
 export interface Guidance {
-  /** For each of those jobs, the signatures of its differences. */
-  readonly signatures: readonly (readonly string[])[]
+  /** The differences of each of those jobs. */
+  readonly opening: readonly (readonly Difference[])[]
   /** One of their runs, to continue. */
   readonly inherited: DifferingRun | undefined
+  readonly effort: Effort
 }
 
-/** A run to continue, and how many directed runs it gets. */
+/** A run to continue, and how many directed runs it gets on average. */
 export interface Allotment {
   readonly from: DifferingRun
   readonly runs: number
 }
 
-/** Directed runs for each usual run, on average: from a job's own differences, and from those of the opening. */
-const shares = { own: 0.5, inherited: 0.5 } as const
-/** The rarest difference gets so many times the average, which keeps a job within a few seconds. */
-const boostMax = 20
+/** Most harmful rules fail in the first jobs. After them, a search that has an end saves effort, so that a pass comes soon. */
+const fullEffortJobs = 20
+const fullEffort: Effort = { own: 1, inherited: 1 }
+const laterEffort: Effort = { own: 0.25, inherited: 0.125 }
+/** A difference gets at most so many runs for each usual run, which keeps a job within a few seconds. */
+const effortMax = 10
+/** A difference after so many steps has half the weight of one at the start. Long prefixes cost more, and have spent the budgets. */
+const halvingLength = 25
 
-/** `opening` has the kept runs of each job. Every action is as likely to be inherited, however seldom it differs. */
-export function drawGuidance(opening: readonly (readonly DifferingRun[])[], seed: number): Guidance {
-  const signatures = opening.map((runs) => runs.map(({ signature }) => signature))
-  const distinct = [...new Set(signatures.flat())].map((signature) => ({ signature, hash: hashOf(signature) }))
-  const chance = seededChance(seed)
-  const [drawn] = chance.shuffled(distinct)
-  const inherited = drawn && chance.pick(opening.flat().filter(({ signature }) => signature === drawn.signature))
-  return { signatures, inherited }
+/** `kept` has the differing runs of the jobs that this one may depend on. */
+export function drawGuidance(
+  { seed, isEndless }: Plan,
+  number: number,
+  kept: readonly (readonly DifferingRun[])[],
+): Guidance {
+  const weigh = newWeigher(kept)
+  const candidates = kept.flat().map((run, hash) => ({ run, hash }))
+  const [drawn] = seededChance(bitsOf(bitsOf(seed, 3), number)).shuffled(candidates, ({ run }) => weigh(run))
+  return {
+    opening: kept.map((runs) => runs.map(({ signature, length }) => ({ signature, length }))),
+    inherited: drawn?.run,
+    effort: isEndless || number < fullEffortJobs ? fullEffort : laterEffort,
+  }
 }
 
-/** Gives a job's rarest difference the more runs, the rarer it is among those of the opening. `runs` counts the job's usual runs. */
+/** Gives runs to a job's best difference, by how it compares with those of the opening. `runs` counts the job's usual runs. */
 export function allotRuns(
-  { signatures, inherited }: Guidance,
+  { opening, inherited, effort }: Guidance,
   kept: readonly DifferingRun[],
   runs: number,
 ): readonly Allotment[] {
-  const ofOpening = inherited === undefined ? [] : [{ from: inherited, runs: Math.round(runs * shares.inherited) }]
-  const jobs = [...signatures, kept.map(({ signature }) => signature)]
-  const rarityOf = (signature: string): number => 1 / jobs.filter((job) => job.includes(signature)).length
-  const [rarest] = kept.toSorted((a, b) => rarityOf(b.signature) - rarityOf(a.signature) || a.length - b.length)
-  if (rarest === undefined) return ofOpening
-  const average = jobs.reduce((sum, job) => sum + Math.max(0, ...job.map(rarityOf)), 0) / jobs.length
-  const boost = Math.min(boostMax, rarityOf(rarest.signature) / average)
-  return [{ from: rarest, runs: Math.round(runs * shares.own * boost) }, ...ofOpening]
+  const ofOpening = inherited === undefined ? [] : [{ from: inherited, runs: runs * effort.inherited }]
+  const jobs = [...opening, kept]
+  const weigh = newWeigher(jobs)
+  const [best] = kept.toSorted((a, b) => weigh(b) - weigh(a))
+  if (best === undefined) return ofOpening
+  const average = jobs.reduce((sum, job) => sum + Math.max(0, ...job.map(weigh)), 0) / jobs.length
+  return [{ from: best, runs: runs * Math.min(effortMax, (effort.own * weigh(best)) / average) }, ...ofOpening]
+}
+
+/** A difference weighs more if few jobs have seen its signature, and if it comes early in its run. */
+function newWeigher(jobs: readonly (readonly Difference[])[]): (difference: Difference) => number {
+  const counts = new Map<string, number>()
+  for (const { signature } of jobs.flat()) counts.set(signature, (counts.get(signature) ?? 0) + 1)
+  return ({ signature, length }) => 1 / (counts.get(signature) ?? 1) / (1 + (length / halvingLength) ** 2)
 }

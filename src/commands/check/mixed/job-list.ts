@@ -1,4 +1,4 @@
-import { bitsOf, type Shard } from "../../../engine/index.ts"
+import type { Shard } from "../../../engine/index.ts"
 import { listChangedRules } from "./changed-rules.ts"
 import type { DifferingRun } from "./compare-rules.ts"
 import { drawGuidance, type Guidance } from "./guidance.ts"
@@ -43,8 +43,7 @@ export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, coun
     numberAt: (position) => (position < opening ? position : next + (position - opening) * stride),
     isOwn: (number) => number >= from && (number - from) % stride === 0,
     needs,
-    guidanceIn: (number, kept) =>
-      isDirected ? drawGuidance(kept.slice(0, needs(number)), bitsOf(bitsOf(plan.seed, 3), number)) : undefined,
+    guidanceIn: (number, kept) => (isDirected ? drawGuidance(plan, number, kept.slice(0, needs(number))) : undefined),
     correctedIn: (number, metIn) =>
       number >= 2 * openingJobs && number % 4 < 2 ? ids : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
   }

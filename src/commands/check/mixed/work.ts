@@ -131,7 +131,13 @@ export function newWorker(
     const chance = seededChance(bitsOf(bitsOf(plan.seed, 4), number))
     const allotments = guidance === undefined || tally.broken !== null ? [] : allotRuns(guidance, kept, tally.runs)
     for (const allotment of allotments)
-      for (const task of drawDirectedRuns(plan, subjects, allotment, corrected, chance)) {
+      for (const task of drawDirectedRuns(
+        plan,
+        subjects,
+        allotment,
+        [...corrected, ...Object.keys(tally.met)],
+        chance,
+      )) {
         if (tally.broken !== null || shouldStop()) break
         finish(task)
       }

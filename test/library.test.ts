@@ -24,6 +24,11 @@ test.each(examples)("example %$ of the docs prints what the page shows", ({ code
   expect(printed).toBe(prints)
 })
 
+test("the reference names every exported value", () => {
+  const page = readFileSync(join(packageRoot, "docs/reference/library.md"), "utf8")
+  expect(Object.keys(library).filter((name) => !new RegExp(`\`(await )?${name}[\`(]`).test(page))).toEqual([])
+})
+
 test("the page's property about KRaft has at most 20 lines", () => {
   const example = examples.find(({ code }) => code.includes("always<KraftCluster>"))
   expect(example?.code.trimEnd().split("\n").length).toBeLessThanOrEqual(20)

@@ -238,6 +238,31 @@ describe("installed from npm pack, where there is nothing else", () => {
     return project
   }
 
+  test("the guide to properties compiles, its tests pass, and its commands find the violation", () => {
+    const guide = readFileSync(join(installed, "docs/guides/properties.md"), "utf8")
+    const sources = fencedBlocks(guide, "typescript").map(({ text }) => [/^\/\/ (\S+)/.exec(text)?.[1], text])
+    const compilerOptions = { strict: true, module: "nodenext", noEmit: true, skipLibCheck: true }
+    const project = projectWith({
+      ...Object.fromEntries(sources),
+      "package.json": '{ "type": "module" }',
+      "tsconfig.json": JSON.stringify({ compilerOptions }),
+    })
+    const options = { cwd: project, encoding: "utf8", env: { ...process.env, VITEST: undefined } } as const
+    const runTool = (name: string, ...args: string[]) =>
+      spawnSync(join(packageRoot, "node_modules/.bin", name), args, options)
+    expect(runTool("tsc")).toMatchObject({ stdout: "", status: 0 })
+    expect(JSON.parse(runTool("vitest", "run", "--reporter=json").stdout)).toMatchObject({
+      numPassedTests: 4,
+      success: true,
+    })
+    const commands = fencedBlocks(guide, "sh").flatMap(({ text }) => text.trim().split("\n"))
+    const results = commands.map((command) =>
+      spawnSync("npx", ["--no-install", ...command.split(" ").slice(1)], options),
+    )
+    const violated = { status: 1, stdout: expect.stringContaining("stored-twice") }
+    expect(results).toMatchObject([violated, violated])
+  })
+
   test("the README's test and the Jest example pass in Jest with default settings", () => {
     const project = projectWith({
       "kafka.test.js": fencedBlocks(readFileSync(join(installed, "README.md"), "utf8"), "js")[0]?.text ?? "",

@@ -17,6 +17,10 @@ export interface LogView {
   readonly highWatermark: number
 }
 
+/** All brokers, also those that are not added yet or have been removed. */
+export const brokersOf = ({ brokers }: KafkaCluster): readonly { readonly id: number; readonly isUp: boolean }[] =>
+  Object.entries(brokers).map(([id, { status }]) => ({ id: Number(id), isUp: status === "up" }))
+
 /** The names of the partitions that exist, such as `orders-0`. Topics that are being deleted are left out. */
 export const partitionsOf = (state: KafkaCluster): readonly string[] =>
   storedPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))

@@ -3,7 +3,7 @@ import { always, exhaustive, explore, type Model, replay } from "../../src/engin
 import { defineScenario } from "../../src/index.ts"
 import { oneRecord } from "../../test/library-scenario.ts"
 import type { KafkaCluster } from "../kafka/stored-partitions.ts"
-import { acknowledgedRecords, isrOf, leaderOf, logOf, partitionsOf } from "./partitions.ts"
+import { acknowledgedRecords, brokersOf, isrOf, leaderOf, logOf, partitionsOf } from "./partitions.ts"
 import { quorumLogOf, sessionsOf, votesOf } from "./quorum.ts"
 
 /** The first state with a condition, which both engines must see through their tracked views. */
@@ -20,7 +20,7 @@ test.each(["kraft", "cluster"] as const)("the partitions and sessions of %s", (n
   const state = reach(model, (one) =>
     partitionsOf(one).some(
       (partition) =>
-        isrOf(one, partition).every((broker) => logOf(one, partition, broker).records.length === 1) &&
+        brokersOf(one).every(({ id, isUp }) => isUp && logOf(one, partition, id).records.length === 1) &&
         acknowledgedRecords(one, partition).length === 1,
     ),
   )

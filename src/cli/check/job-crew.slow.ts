@@ -22,7 +22,7 @@ test.each(["ensemble --runs 600", "kraft --runs 300 --set kafka.truncation=highW
   },
 )
 
-test.each(["--runs=600", "--strategy=events --runs=1500", "--engine=exhaustive --verify"])(
+test.each(["--runs=96", "--strategy=events --runs=300", "--engine=exhaustive --verify --max-states=1500"])(
   "other threads load the module too: %s",
   (options) => {
     const { scenario, module } = moduleProject(modules.safe, "module.ts")

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs"
+import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { newTraceDir, nothingAcknowledged, oneRecord } from "../../test/library-scenario.ts"
@@ -64,6 +64,8 @@ test("the trace of a changed model does not claim to be one of the built-in mode
 test("a missing folder, an empty one, a damaged trace and a scenario are errors", () => {
   const folder = newTraceDir()
   expect(() => assertTraces(join(folder, "typo"))).toThrow("no such folder")
+  mkdirSync(join(folder, "known"))
+  writeFileSync(join(folder, "known/bug.yaml"), "model: kraft")
   expect(() => assertTraces(folder)).toThrow("found none")
   writeFileSync(join(folder, "a.yaml"), "model: kraft")
   expect(() => assertTraces(folder)).toThrow("1 of 1")

@@ -1,5 +1,5 @@
 import { readdirSync, statSync } from "node:fs"
-import { join } from "node:path"
+import { join, sep } from "node:path"
 import type { Model, Property } from "../engine/index.ts"
 import { enabledAmong } from "../engine/walk.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
@@ -80,9 +80,10 @@ function checkOptions<S extends object>(options: AssertTracesOptions<S>): void {
 function traceFilesIn(folder: string): readonly string[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError("FILE", `${folder}: there is no such folder`)
-  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
-    /\.(ya?ml|json)$/i.test(name),
-  )
+  // `check --trace-dir` saves the known bugs of the release under `known`.
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => !name.startsWith(`known${sep}`))
+    .filter((name) => /\.(ya?ml|json)$/i.test(name))
   if (names.length === 0)
     throw new QuorateError("FILE", `${folder}: expected a trace, found none. Save one with the option traceDir`)
   return names.sort().map((name) => join(folder, name))

@@ -6,6 +6,7 @@ import { type Scenario, withConfig } from "../formats/spec/scenario.ts"
 import { runSchema } from "../formats/spec/scenario-schema.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
 import { QuorateError } from "../support/errors.ts"
+import { meant } from "../support/similar-names.ts"
 import { checkDocument } from "../support/validate.ts"
 import { documentOf } from "../support/yaml/document.ts"
 import { propertiesNamed } from "./checks.ts"
@@ -35,6 +36,11 @@ const misplacedKeys = ["rules", "vary", "otherBudgets", "extends", "budgets", "k
 function checkKeys(caller: string, scenario: Scenario): void {
   if (scenario?.system === undefined)
     throw new QuorateError("USAGE", `${caller}: expected a scenario. Build one with defineScenario or readScenario`)
+  for (const key of Object.keys(scenario)) {
+    const field = meant(key, ["model", "properties", "config", "knownDefects", "allowedLosses"])
+    if (field !== undefined && field !== key && key !== "allProperties")
+      throw new QuorateError("USAGE", `${caller}: a scenario has no field ${key}; did you mean ${field}?`)
+  }
   const misplaced = misplacedKeys.find((key) => key in scenario)
   if (misplaced !== undefined)
     throw new QuorateError(

@@ -29,7 +29,12 @@ test.each(
   expect(call).toThrow(`${name}: expected a known option, found sede`)
 })
 
-test("unknown properties and unparsed keys are errors", () => {
+test("unknown names and unparsed settings are errors", () => {
+  expect(() => library.faultPlans({ faults: ["kil" as never] })).toThrow("did you mean kill?")
+  const overrides = ["kafka.brokers=4" as never]
+  expect(() => library.readScenario(library.findScenario("kraft").path, library.systems, { overrides })).toThrow(
+    "parseOverride",
+  )
   expect(() => library.propertiesNamed(properties, ["replica-agree"])).toThrow("did you mean replicas-agree?")
   expect(library.propertiesNamed(properties, ["cluster-heals"]).length).toBeGreaterThan(1)
   const kafka = { ...config.kafka, "min.insync.replicas": 1 }

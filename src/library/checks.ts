@@ -19,6 +19,7 @@ import { storyText } from "../formats/trace/story-text.ts"
 import { QuorateError } from "../support/errors.ts"
 import { knownOptions } from "../support/known-options.ts"
 import { suggestion } from "../support/nearest.ts"
+import { counted } from "../support/text.ts"
 import { assertModelOptions, exhaustiveOptions, exploreOptions, runOptions } from "./option-names.ts"
 import { customOrigin, saveFailure, type TraceDirOption, traceOfRun } from "./traces.ts"
 import type { TypedModel, WithSteps } from "./types.ts"
@@ -106,6 +107,7 @@ export function assertModel<S extends object>(
     }
   })
   engine.assertModel(model, watched, parameters, (violation, seed) => [
+    `After ${counted(violation.steps.length, "step")}:`,
     storyText(model, violation),
     ...saveFailure(traceDir, () => traceOfRun(origin, violation, seed)),
   ])

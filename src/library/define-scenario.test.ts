@@ -61,12 +61,12 @@ test.each<[string, () => unknown]>([
 test("no alternative of an extended scenario replaces a given value", () => {
   const { system, config, variations, run } = defineScenario({
     extends: "kraft",
-    config: { kafka: { acks: 1 }, budgets: { records: 1 } },
+    config: { kraft: {}, kafka: { acks: 1 }, budgets: { records: 1 } },
     otherBudgets: 0,
     run: { runs: 5 },
   })
   expect(run).toEqual({ runs: 5, seed: 1 })
-  expect(variations.length).toBeGreaterThan(2)
+  expect(variations.flat(2).map(({ text }) => text)).toContain("kraft.grain=voters")
   for (const varied of everyAlternative(system, config, variations))
     expect(varied).toMatchObject({ kafka: { acks: ["1"] }, budgets: { records: 1, brokerCrashes: 0 } })
 })

@@ -99,8 +99,9 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
   const merged = { ...base, ...keys, ...(isRecord(keys.run) && { run: { ...base.run, ...keys.run } }) }
   // `otherBudgets` means all that this definition does not name.
   const data = keys.otherBudgets === undefined ? merged : withValue(merged, ["config", "budgets"], undefined)
+  const defaults = extended.find((system) => system.name === base.model)?.config.parse({}) as object
   try {
-    return scenarioOf(documentOf(data, caller), extended, overridesIn(config, base.config ?? {}, []))
+    return scenarioOf(documentOf(data, caller), extended, overridesIn(config, { ...defaults, ...base.config }, []))
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     throw new QuorateError(error.code, error.message.replace(/^--set /gm, `${caller}: config.`))
@@ -110,7 +111,7 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
 /** One override per value, so that the alternatives under `vary` cannot replace it. `transactions: {}` is a value too. */
 function overridesIn(value: unknown, base: object, path: Path): readonly Override[] {
   if (value === undefined) return []
-  if (isRecord(value) && (Object.keys(value).length > 0 || partAt(base, path) !== undefined || path[0] === "budgets"))
+  if (isRecord(value) && (Object.keys(value).length > 0 || partAt(base, path) !== undefined))
     return Object.entries(value).flatMap(([key, part]) => overridesIn(part, base, [...path, key]))
   return settingsOf({ [dotted(path)]: value })
 }

@@ -19,6 +19,8 @@ const failing = defineScenario({ ...oneRecord, properties: ["none", nothingAckno
 test("checks replaced properties, and only those", () => {
   const report = search({ ...scenario, properties: [nothingAcknowledged] })
   expect(report.properties).toMatchObject([{ name: "nothing-acknowledged", verdict: "violated" }])
+  const misspelt = { ...scenario, propertys: [] }
+  expect(() => search(misspelt)).toThrow("did you mean properties?")
   const renamed = { ...nothingAcknowledged, name: "replicas-agree" }
   expect(search({ ...scenario, properties: [renamed] }).verdict).toBe("violated")
   expect(() => assertScenario({ ...scenario, properties: [] })).toThrow("has no property")

@@ -21,6 +21,8 @@ type GivenScenario<S extends object, T extends Step> = Omit<TypedScenario<S, T>,
 type ScenarioReport = SearchReport & {
   /** The replaced rules that never changed an outcome. The verdict is then `undecided`. */
   readonly idleRules?: readonly string[]
+  /** The notes that `check` prints about the scenario, such as settings that have no effect. */
+  readonly notes?: readonly string[]
 }
 
 /**
@@ -51,7 +53,7 @@ export function search(scenario: object, options: SearchOptions = {}): ScenarioR
 export function assertScenario<S extends object>(
   given: GivenScenario<S, Step>,
   options: SearchOptions & TraceDirOption = {},
-): SearchReport {
+): ScenarioReport {
   const scenario = given as unknown as Scenario
   knownOptions("assertScenario", options, { ...searchOptions, traceDir: true })
   const report = runSearch("assertScenario", scenario, options)
@@ -96,7 +98,11 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
     { show: (progress) => options.onProgress?.(progress), end() {} },
   )
   const { searched, unused, idleRules } = checked
-  const report = { ...(searched?.report ?? singleClusterReport(checked)), ...(unused && { unused }) }
+  const report = {
+    ...(searched?.report ?? singleClusterReport(checked)),
+    ...(unused && { unused }),
+    notes: scenario.notes,
+  }
   return report.violation === undefined && idleRules.length > 0
     ? { ...report, verdict: "undecided", idleRules }
     : report

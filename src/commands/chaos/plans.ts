@@ -1,6 +1,8 @@
 import fc from "fast-check"
+import { QuorateError } from "../../support/errors.ts"
 import { knownOptions } from "../../support/known-options.ts"
-import { faultId, faultKinds, usualFaults } from "./catalogue.ts"
+import { suggestion } from "../../support/nearest.ts"
+import { faultId, faultKinds, faultLabel, faultNames, usualFaults } from "./catalogue.ts"
 import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
 /** Requests that an application makes again and again. It makes the others when it starts, or after a fault. */
@@ -42,8 +44,17 @@ export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind 
 export const dependencyTrigger = (index: number): string => `dependency${index === 0 ? "" : index + 1}`
 export const isDependency = (trigger: string): boolean => /^dependency\d*$/.test(trigger)
 
+function knownFault(name: Parameters<typeof faultId>[0]): FaultKind {
+  const kind = faultId(name)
+  if (Object.hasOwn(faultKinds, kind)) return kind
+  throw new QuorateError(
+    "USAGE",
+    `faults: expected a known fault, found ${name}${suggestion(name, faultNames.map(faultLabel))}`,
+  )
+}
+
 export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
-  ...new Set(faults.flatMap((kind) => (kind === "default" ? usualFaults : faultId(kind)))),
+  ...new Set(faults.flatMap((kind) => (kind === "default" ? usualFaults : knownFault(kind)))),
 ]
 
 function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): fc.Arbitrary<PlannedFault> {

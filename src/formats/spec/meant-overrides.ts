@@ -17,6 +17,8 @@ export interface Meant {
 
 /** Overrides as they were meant: their paths may have the names of topics and of Kafka's own settings in them. */
 export function meantOverrides(system: System, config: unknown, overrides: readonly Override[]): Meant {
+  if (typeof overrides.every !== "function" || !overrides.every((one) => Array.isArray(one?.path)))
+    throw new QuorateError("USAGE", 'overrides: expected a list such as [parseOverride("kafka.brokers=5")]')
   const shape = shapeOf(system.config)
   const settings = system.knownSettings ?? []
   const notes: string[] = []

@@ -21,7 +21,10 @@ const scenario = (name: string, ...set: string[]) =>
 
 function replayed(plan: Plan, name: string, corpus = newCorpus(plan)) {
   const judging = { subjects: newSubjects(plan), knownDefects: plan.knownDefects, shouldStop: () => false }
-  return newWorker(plan, judging, () => [corpus.fitted(name) ?? { skipped: name }])({ number: 0, corrected: [] }).tally
+  return newWorker({ ...plan, chosenRules: [] }, judging, () => [corpus.fitted(name) ?? { skipped: name }])({
+    number: 0,
+    corrected: [],
+  }).tally
 }
 
 /** The general scenario rules out what these bugs need. */

@@ -75,9 +75,15 @@ export function keepsQuorum(
   servers: Seated,
   leader: number,
   isMember: (id: number) => boolean,
+  countedBy = leader,
 ): boolean {
-  if (hasQuorum(rules, "electionQuorum", servers, leader, isMember)) return true
-  return replacesZabQuorum(rules.replacedRules) && hasQuorum(rules, "writeQuorum", servers, leader, isMember)
+  if (hasQuorum(rules, "electionQuorum", servers, leader, isMember, countedBy)) return true
+  const { replacedRules } = rules
+  if (!replacesZabQuorum(replacedRules)) return false
+  // ZooKeeper has one quorum, and the choice `writeQuorum` changes only commits.
+  const { electionQuorum } = rules.behaviour
+  const behaviour = { electionQuorum, writeQuorum: electionQuorum }
+  return hasQuorum({ behaviour, replacedRules }, "writeQuorum", servers, leader, isMember, countedBy)
 }
 
 /** Where lists differ, some servers are a quorum if they can elect one of them, and the rest cannot. */

@@ -8,7 +8,7 @@ import { fromDraft } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
 import { type ElectionResult, type Ensemble, eachServer, elections, seatedIn, serverIds } from "../ensemble.ts"
 import { isInTouch, isSupported } from "../leaders.ts"
-import { hasQuorum, lists, mayLead } from "../quorums.ts"
+import { hasQuorum, keepsQuorum, lists, mayLead } from "../quorums.ts"
 import { hasVote, lastLogged } from "../servers.ts"
 import { type Server, serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../state.ts"
 import { isLaterVote } from "../vote-order.ts"
@@ -88,14 +88,7 @@ function isElectedByLists(
 /** Whether a server lists a leader, and a quorum of its own list leads or follows with it. */
 const findsLeader = (state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean =>
   lists(state.servers, id, leader) &&
-  hasQuorum(
-    ensemble,
-    "electionQuorum",
-    state.servers,
-    leader,
-    (one) => one === leader || isInTouch(state, one, leader),
-    id,
-  )
+  keepsQuorum(ensemble, state.servers, leader, (one) => one === leader || isInTouch(state, one, leader), id)
 
 /** A looking server joins a leader that already has a quorum, unless it has accepted a later epoch. */
 export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {

@@ -1,0 +1,31 @@
+import { defineScenario, explore, extendSystems, type Rules, readScenario, systems } from "quorate"
+import { expect, test } from "vitest"
+import { flexibleQuorums } from "./flexible-quorums.ts"
+import { rules as majorityAcks } from "./majority-acks.ts"
+
+test("acknowledging on a majority loses a record", () => {
+  const { model, properties } = defineScenario({
+    model: "kraft",
+    config: {
+      start: "restarted",
+      prompt: ["clients", "control", "checkpoints"],
+      kafka: { acks: "all", topics: { orders: { replicationFactor: 3, minInsyncReplicas: 2 } } },
+      budgets: { records: 1, preferredElections: 1 },
+    },
+    otherBudgets: 0,
+    properties: ["acknowledged-records-survive"],
+    rules: majorityAcks,
+  })
+  expect(explore(model, properties, { extraRuns: 0 }).violation?.property).toBe("acknowledged-records-survive")
+})
+
+function findViolation(file: string, rules: Rules, runs: number): string | undefined {
+  const path = `${import.meta.dirname}/${file}`
+  const { model, properties } = readScenario(path, extendSystems(systems, { rules }))
+  return explore(model, properties, { runs, extraRuns: 0 }).violation?.property
+}
+
+test("with commits on two of five controllers, elections need four", () => {
+  expect(findViolation("five-controllers.yaml", flexibleQuorums(3, 2), 1000)).toBe("committed-metadata-stays")
+  expect(findViolation("five-controllers.yaml", flexibleQuorums(4, 2), 30)).toBeUndefined()
+})

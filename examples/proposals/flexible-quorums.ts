@@ -2,16 +2,15 @@
 // Any four voters include one of any two, so each election sees every commit. Any three do not.
 import type { Rules } from "quorate"
 
-/** ZooKeeper's `zabElectionQuorum` and `zabCommitQuorum` take the same functions. */
-export function flexibleQuorums(electionSize: number, commitSize: number) {
-  return {
-    kraftElectionQuorum(input, original) {
-      return input.voters.length === 5 ? input.votes.length >= electionSize : original(input)
-    },
-    kraftCommitQuorum(input, original) {
-      return input.voters.length === 5 ? input.acks.length >= commitSize : original(input)
-    },
-  } satisfies Rules
-}
+const electionSize = 4
+const commitSize = 2
 
-export const rules: Rules = flexibleQuorums(4, 2)
+// ZooKeeper's `zabElectionQuorum` and `zabCommitQuorum` take the same functions.
+export const rules = {
+  kraftElectionQuorum(input, original) {
+    return input.voters.length === 5 ? input.votes.length >= electionSize : original(input)
+  },
+  kraftCommitQuorum(input, original) {
+    return input.voters.length === 5 ? input.acks.length >= commitSize : original(input)
+  },
+} satisfies Rules

@@ -1,6 +1,6 @@
 import { defineScenario, explore, extendSystems, type Rules, readScenario, systems } from "quorate"
 import { expect, test } from "vitest"
-import { flexibleQuorums } from "./flexible-quorums.ts"
+import { rules as flexible } from "./flexible-quorums.ts"
 import { rules as majorityAcks } from "./majority-acks.ts"
 
 test("acknowledging on a majority loses a record", () => {
@@ -26,6 +26,7 @@ function findViolation(file: string, rules: Rules, runs: number): string | undef
 }
 
 test("with commits on two of five controllers, elections need four", () => {
-  expect(findViolation("five-controllers.yaml", flexibleQuorums(3, 2), 1000)).toBe("committed-metadata-stays")
-  expect(findViolation("five-controllers.yaml", flexibleQuorums(4, 2), 30)).toBeUndefined()
+  const electedByThree = { kraftCommitQuorum: flexible.kraftCommitQuorum }
+  expect(findViolation("five-controllers.yaml", electedByThree, 1000)).toBe("committed-metadata-stays")
+  expect(findViolation("five-controllers.yaml", flexible, 30)).toBeUndefined()
 })

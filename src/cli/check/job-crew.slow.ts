@@ -34,7 +34,7 @@ test.each(["--runs=96", "--strategy=events --runs=300", "--engine=exhaustive --v
 test("the module of the guide to protocol changes loses a record", () => {
   const guide = readFileSync(join(packageRoot, "docs/guides/proposals.md"), "utf8")
   const { module } = moduleProject(/```typescript\n(.*?)```/s.exec(guide)?.[1] ?? "", "majority.ts")
-  expect(report(`kraft --module ${module} --property acknowledged-records-survive`, 1)).toMatchObject({
+  expect(report(`kraft --module ${module}`, 1)).toMatchObject({
     verdict: "violated",
   })
 })

@@ -82,7 +82,7 @@ test("--verbose says what was swept, which bugs it hit, and after which faults i
   expect(text).toContain("480 runs in 3 clusters")
   expect(text).toContain("Swept: every pair of crashes and wipes with one write, to the end (2 searches")
   expect(text).toContain("! forgotten-epoch violates epochs-stay in 3 steps")
-  expect(text).toContain("which may violate them by design wipes: values-stay")
+  expect(text).toContain("which the faults may violate by design wipes: values-stay")
 })
 
 test("a pass says so if many runs saw few states", () => {

@@ -1,14 +1,16 @@
 import type { Checked } from "../../commands/check/outcome.ts"
 import { needsReplacedRules } from "../../commands/check/replaced-rules.ts"
-import { type Violation } from "../../engine/index.ts"
+import type { Violation } from "../../engine/index.ts"
 import { replacedRules, restatedProperties } from "../../formats/spec/extension.ts"
 import { counted, grouped, listed } from "../../support/text.ts"
 
 /** What a check did with the user's properties, and with each rule that `--module` or `--set` changed. */
 export function changeNotes(checked: Checked): readonly string[] {
   const { own, unchecked, leftOut } = sortProperties(checked)
+  const directed = checked.searched?.report.directedRuns ?? 0
   return [
     ...ruleNotes(checked),
+    ...(directed === 0 ? [] : [`${counted(directed, "more run")} continued from such differences`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
     ...(leftOut.length === 0 ? [] : [`Left out, because they restate a replaced rule: ${leftOut.join(", ")}`]),
@@ -22,7 +24,7 @@ function ruleNotes({ searched, scenario, report }: Checked): readonly string[] {
   return (searched.report.changedRules ?? []).flatMap(({ rule, runs, hasEffect }) => {
     const name = replaced.includes(rule) ? `Your rule ${rule}` : rule
     if (runs > 0) return `${name} made a difference in ${grouped(runs)} of ${total}`
-    if (hasEffect) return `${name} made a difference in a stored trace or an exhaustive search, but in none of ${total}`
+    if (hasEffect) return `${name} made a difference in none of ${total}, but it did in another part of the search`
     return replaced.includes(rule) && report.violation !== undefined ? `${name} made no difference in ${total}` : []
   })
 }

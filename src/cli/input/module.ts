@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join, resolve } from "node:path"
 import type * as Jiti from "jiti"
-import { type Property } from "../../engine/index.ts"
+import type { Property } from "../../engine/index.ts"
 import { isPlainRecord } from "../../engine/intern.ts"
 import { checkExtension, type Extension } from "../../formats/spec/extension.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -11,7 +11,7 @@ import { readText } from "../../support/file.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { meant } from "../../support/similar-names.ts"
 import type { Context } from "../context.ts"
-import { type Exit } from "../exit.ts"
+import type { Exit } from "../exit.ts"
 
 /** `--module` may be given once. It is parsed as a list, because otherwise the last one would silently win. */
 export const moduleOption = { module: { type: "string", multiple: true } } as const

@@ -1,5 +1,5 @@
 import { type Extension, extendSystems, withoutRules } from "../../formats/spec/extension.ts"
-import { type Override } from "../../formats/spec/overrides.ts"
+import type { Override } from "../../formats/spec/overrides.ts"
 import { findTrace } from "../../formats/trace/find-trace.ts"
 import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
 import { readTrace, type Trace, traceFrom } from "../../formats/trace/read.ts"

@@ -1,4 +1,4 @@
-import type { Property, Shard } from "../../engine/index.ts"
+import type { Shard } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 
@@ -27,8 +27,6 @@ export interface CheckOptions {
   /** Whether stderr also gets the thread count and early progress. */
   readonly verbose?: boolean
   readonly search: SearchRequest
-  /** Properties that a test adds. Only the strategy `mixed` checks them, in one thread. */
-  readonly ownProperties?: readonly Property<never>[] | undefined
 }
 
 /** Options of exhaustive searches. Random runs have `workers` too. */

@@ -1,6 +1,6 @@
 import { retrace, type Violation } from "../../engine/index.ts"
 import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
-import { type System } from "../../formats/spec/system.ts"
+import type { System } from "../../formats/spec/system.ts"
 import type { Outcome } from "./outcome.ts"
 
 /** The replaced rules that have returned another result than the original, in any thread. */

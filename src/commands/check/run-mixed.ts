@@ -9,10 +9,10 @@ import { newJobCrew } from "./threads/run-crew.ts"
 
 /** The strategy `mixed`: random runs in random clusters, and sweeps of a few faults. */
 export function runMixed(scenario: Scenario, { host, settings, request, watch, shards }: Running): Outcome {
-  const { goal, shard, properties: names, isEndless, ownProperties = [] } = request
+  const { goal, shard, properties: names, isEndless } = request
   if (goal !== undefined) neverReached(scenario, goal)
   const plan = {
-    ...planOf(scenario, { ...request.run, seed: settings.seed, isEndless, properties: ownProperties }),
+    ...planOf(scenario, { ...request.run, seed: settings.seed, isEndless }),
     ...(names !== undefined && { propertyNames: propertiesFor(scenario, names).map(({ name }) => name) }),
     ...(goal !== undefined && { goal, knownDefects: [] }),
   }

@@ -2,11 +2,11 @@ import { noDeadlockIn, type Property } from "../../engine/index.ts"
 import { commandLine } from "../../support/command-line.ts"
 import { refusal } from "../../support/problem.ts"
 import { listed } from "../../support/text.ts"
-import { type SpecDocument } from "../../support/yaml/document.ts"
+import type { SpecDocument } from "../../support/yaml/document.ts"
 import { replacedRules } from "../spec/extension.ts"
-import { type Scenario } from "../spec/scenario.ts"
+import type { Scenario } from "../spec/scenario.ts"
 import { propertiesByName, type System } from "../spec/system.ts"
-import { type TraceData } from "./trace.ts"
+import type { TraceData } from "./trace.ts"
 
 /** The user's code that a trace of this property needs, or undefined if it needs none. */
 export function requiredModule(

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { store, storeRoot, storeText } from "../../../../test/toy-store.ts"
 import { extendSystem } from "../../../formats/spec/extension.ts"
 import { scenarioOf } from "../../../formats/spec/scenario.ts"
-import { type System } from "../../../formats/spec/system.ts"
+import type { System } from "../../../formats/spec/system.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import { search } from "../library.ts"
 

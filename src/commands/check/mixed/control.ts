@@ -1,9 +1,9 @@
 import { type Focus, type Model, retrace, sample, type Violation } from "../../../engine/index.ts"
-import { type Step } from "../../../engine/step.ts"
+import type { Step } from "../../../engine/step.ts"
 import { hasStoredTrace, readStoredTrace } from "../../../formats/trace/stored.ts"
 import { searchCell } from "./search-cell.ts"
 import { type Finding, type Subjects, spentIn, type Variation } from "./subjects.ts"
-import { type Cell } from "./sweep.ts"
+import type { Cell } from "./sweep.ts"
 
 /** The effort of one control. It has only the few faults of one counterexample, so this takes about a second. */
 const limits = { runsFromTrace: 60, freshRuns: 120, evaluations: 10_000, states: 100_000 } as const
@@ -20,6 +20,8 @@ export function failsWithOriginalRules(
 ): boolean {
   const original = subjects({ ...variation, originalRules: true })
   if (original === undefined) return false
+  // Without a replaced rule, both are the same model.
+  if (original === subjects(variation)) return true
   if (retrace(original.model, original.properties, violation) !== undefined) return true
   if (storedTraceCovers(original.model, violation, bugId)) return true
 

@@ -30,22 +30,19 @@ export interface PlanData
 
 export interface Plan extends PlanData {
   readonly system: System
-  /** Properties that a test adds to those of the system. */
-  readonly more?: readonly Property<object>[] | undefined
 }
 
 /** The properties that are checked in a variation. */
 export function propertiesOf(plan: Plan, config: unknown): readonly Property<object>[] {
-  const { system, propertyNames, knownDefects, unexcusedDefects = [], goal, more = [] } = plan
+  const { system, propertyNames, knownDefects, unexcusedDefects = [], goal } = plan
   if (goal !== undefined)
     return propertiesByName(system, config).flatMap((one) =>
       one.kind === "sometimes" && one.name === goal ? [asProperty(one)] : [],
     )
-  if (propertyNames === null)
-    return [...guaranteedDespite([...knownDefects, ...unexcusedDefects], system, config), ...more]
+  if (propertyNames === null) return guaranteedDespite([...knownDefects, ...unexcusedDefects], system, config)
   const notices = system
     .properties(config)
     .filter(isNotice)
     .map(({ name }) => name)
-  return [...propertiesNamed(propertiesByName(system, config), [...propertyNames, ...notices]), ...more]
+  return propertiesNamed(propertiesByName(system, config), [...propertyNames, ...notices])
 }

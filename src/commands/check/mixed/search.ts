@@ -53,7 +53,7 @@ export interface Searched {
 
 const usualRuns = 1_000
 
-export function planOf(scenario: Scenario, options: SearchOptions): Plan {
+export function planOf(scenario: Scenario, options: Omit<SearchOptions, "properties">): Plan {
   const {
     system,
     config,
@@ -66,7 +66,6 @@ export function planOf(scenario: Scenario, options: SearchOptions): Plan {
   } = scenario
   const { runs = run.runs ?? usualRuns, seed = run.seed ?? 1, depth = run.depth, isEndless = false } = options
   checkOptions({ runs, seed, depth })
-  const more = options.properties as readonly Property<object>[] | undefined
   // A scenario file lists only the model's properties, so its list does not exclude the user's.
   const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
   const propertyNames = scenario.propertyNames && [...new Set([...scenario.propertyNames, ...ownNames])]
@@ -74,7 +73,7 @@ export function planOf(scenario: Scenario, options: SearchOptions): Plan {
   // A user who asks for fewer runs than usual wants a quick answer.
   const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []
   return {
-    ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames, more },
+    ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames },
     ...{ runs, seed, depth, isEndless, insistsOnGoals, tracesMaySet, withoutTraces },
     chosenRules: scenario.chosen?.rules ?? [],
   }

@@ -1,6 +1,6 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../../engine/index.ts"
 import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
-import { withoutRules } from "../../../formats/spec/extension.ts"
+import { replacedRules, withoutRules } from "../../../formats/spec/extension.ts"
 import { correctionsOf } from "../../../formats/spec/known-defects.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
 import { type Alternative, settingsOf, varied } from "../../../formats/spec/variations.ts"
@@ -41,10 +41,15 @@ export type Subjects = (variation: Variation, isWatched?: boolean) => Subject | 
 const keptMax = 48
 
 export function newSubjects(plan: Plan): Subjects {
+  const hasReplacedRules = replacedRules(plan.system).length > 0
   const kept = new Map<string, Subject | undefined>()
   return (variation, isWatched = false) => {
     const settings = settingsIn(plan, variation)
-    const key = JSON.stringify([settings.map(({ text }) => text), isWatched, variation.originalRules])
+    const key = JSON.stringify([
+      settings.map(({ text }) => text),
+      isWatched,
+      hasReplacedRules && variation.originalRules,
+    ])
     const subject = kept.has(key) ? kept.get(key) : build(withOriginalRules(plan, variation), settings, isWatched)
     kept.delete(key)
     kept.set(key, subject)

@@ -1,7 +1,7 @@
 import type { MessagePort } from "node:worker_threads"
 import type { RunJob, SharedMemory } from "../../../engine/index.ts"
 import type { AllowedLosses } from "../../../formats/spec/allowed-losses.ts"
-import { type AppliedExtension, type ModuleSource, type System } from "../../../formats/spec/system.ts"
+import type { AppliedExtension, ModuleSource, System } from "../../../formats/spec/system.ts"
 import type { PlanData } from "../mixed/plan.ts"
 
 /** Threads of a search at most. */

@@ -30,3 +30,10 @@ test("with commits on two of five controllers, elections need four", () => {
   expect(findViolation("five-controllers.yaml", electedByThree, 1000)).toBe("committed-metadata-stays")
   expect(findViolation("five-controllers.yaml", flexible, 30)).toBeUndefined()
 })
+
+test("the same holds for five ZooKeeper servers", () => {
+  const electedByThree = { zabCommitQuorum: flexible.kraftCommitQuorum }
+  const electedByFour = { ...electedByThree, zabElectionQuorum: flexible.kraftElectionQuorum }
+  expect(findViolation("five-servers.yaml", electedByThree, 1000)).toBe("acknowledged-writes-survive")
+  expect(findViolation("five-servers.yaml", electedByFour, 30)).toBeUndefined()
+})

@@ -46,13 +46,10 @@ export function extendSystem(
   }
   const { base } = extension
   const restated = restatedProperties(extension)
-  const isRestated = ({ name }: Property<object>): boolean => restated.includes(name)
   return {
     ...base,
     extension,
-    model: (config) => buildModel(extension, config, names),
-    properties: (config) => [...base.properties(config).filter((one) => !isRestated(one)), ...extension.properties],
-    unpromised: (config) => [...(base.unpromised?.(config) ?? []), ...base.properties(config).filter(isRestated)],
+    ...partsWithRules(extension, names),
     needOf: (property) => (restated.includes(property) ? "the original rule" : base.needOf?.(property)),
   }
 }
@@ -62,7 +59,23 @@ export function withoutRules(system: System, names: readonly string[] = replaced
   const { extension } = system
   if (extension === undefined) return system
   const kept = replacedRules(system).filter((name) => !names.includes(name))
-  return { ...system, model: (config) => buildModel(extension, config, kept) }
+  return { ...system, ...partsWithRules(extension, kept) }
+}
+
+/** Properties need the rules too: some count quorums, and some run a model of their own. */
+function partsWithRules(extension: AppliedExtension, names: readonly string[]) {
+  const { base, properties } = extension
+  const rules = Object.fromEntries(names.map((name) => [name, countedRule(extension, name)]))
+  const restated = restatedProperties(extension)
+  const isRestated = ({ name }: Property<object>): boolean => restated.includes(name)
+  return {
+    model: (config) => buildModel(extension, config, names),
+    properties: (config) => [...base.properties(config, rules).filter((one) => !isRestated(one)), ...properties],
+    unpromised: (config) => [
+      ...(base.unpromised?.(config, rules) ?? []),
+      ...base.properties(config, rules).filter(isRestated),
+    ],
+  } satisfies Partial<System>
 }
 
 /** The names of the rules that a user has replaced. */

@@ -147,9 +147,9 @@ export interface SystemDefinition<Config, S extends object> {
   /** Only for the built-in systems. Without it, `check` replays no stored traces. */
   readonly storedTraces?: TraceFitting
   /** The properties that apply to this configuration, and the goals that it does not rule out. */
-  properties(config: Config): readonly Property<S>[]
+  properties(config: Config, rules?: RuleFunctions): readonly Property<S>[]
   /** The remaining properties and goals. They are checked only if a scenario, a bug or an option names them. */
-  unpromised?(config: Config): readonly Property<S>[]
+  unpromised?(config: Config, rules?: RuleFunctions): readonly Property<S>[]
   /** What a configuration needs for a property to be among `properties`, if it needs anything: "a client". */
   needOf?(property: string): string | undefined
 }

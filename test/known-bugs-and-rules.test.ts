@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { store, storeRoot, storeText } from "../../../../test/toy-store.ts"
-import { extendSystem } from "../../../formats/spec/extension.ts"
-import { scenarioOf } from "../../../formats/spec/scenario.ts"
-import type { System } from "../../../formats/spec/system.ts"
-import { parseText } from "../../../support/yaml/document.ts"
-import { search } from "../library.ts"
+import { extendSystem } from "../src/formats/spec/extension.ts"
+import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import type { System } from "../src/formats/spec/system.ts"
+import { search } from "../src/library/search.ts"
+import { parseText } from "../src/support/yaml/document.ts"
+import { store, storeRoot, storeText } from "./toy-store.ts"
 
 type State = { nodes: Record<number, { value: number; epoch: number }> }
 type StoreRules = Record<string, (input: object, original: () => unknown) => unknown>

@@ -1,7 +1,10 @@
+import { bitsOf } from "../../../engine/index.ts"
+import { replacedRules } from "../../../formats/spec/extension.ts"
 import { newCorpus, type Replay } from "./corpus.ts"
-import { newParts, type Runs } from "./parts.ts"
+import { newSpecialBudgets } from "./draw-cluster.ts"
+import { newParts, type Runs, usualDepth } from "./parts.ts"
 import type { Plan } from "./plan.ts"
-import type { Subjects } from "./subjects.ts"
+import type { Subject, Subjects } from "./subjects.ts"
 import type { Cell } from "./sweep.ts"
 
 /** A piece of a job. */
@@ -46,6 +49,31 @@ export function jobCount(plan: Plan): number {
   return isEndless ? Number.POSITIVE_INFINITY : ofRuns + cellsIn(plan, ofRuns, 1)
 }
 
+/** The cluster sizes that share the runs of one job of the size survey. */
+const sizesInJob = 4
+
+/**
+ * A user's rule may apply to one cluster size only, which the weighted draws could miss. So the first jobs try each alternative of the
+ * first list of `vary`. Empty for all other jobs.
+ */
+function surveySizes(plan: Plan, subjects: Subjects, number: number, corrected: readonly string[]): readonly Runs[] {
+  if (replacedRules(plan.system).length === 0) return []
+  const [sizes = []] = plan.variations
+  const variations = [...sizes.keys()]
+    .slice(number * sizesInJob, (number + 1) * sizesInJob)
+    .map((size) => ({ drawn: plan.variations.map((_, list) => (list === 0 ? size : 0)), corrected }))
+    .filter((variation) => subjects(variation, true) !== undefined)
+  const specialBudgets = newSpecialBudgets(plan, subjects)
+  return variations.map((variation, index) => ({
+    variation,
+    strategy: "events",
+    runs: runsInJob / variations.length,
+    depth: plan.depth ?? usualDepth,
+    seed: bitsOf(bitsOf(plan.seed, 5), number * sizesInJob + index),
+    focus: { favoured: specialBudgets(subjects(variation, true) as Subject) },
+  }))
+}
+
 export function newJobs(plan: Plan, subjects: Subjects): Jobs {
   const corpus = newCorpus(plan)
   const parts = newParts(plan, subjects, corpus)
@@ -66,12 +94,13 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
     const cellsBefore = cellsIn(plan, number)
     if (cellsIn(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)
+    const survey = runs === runsInJob ? surveySizes(plan, subjects, number, corrected) : []
     const part = number % ownEvery[variety] === 0 ? "own" : number % 2 === 0 ? "events" : "races"
     const fromTrace =
       variety === "withVary" && part !== "own" && number % 3 === 2 ? parts.fromTraces(number, runs, corrected) : []
     const variation = { drawn: [], corrected }
     return [
-      ...(fromTrace.length > 0 ? fromTrace : parts[part](number, runs, corrected)),
+      ...([survey, fromTrace].find((tasks) => tasks.length > 0) ?? parts[part](number, runs, corrected)),
       ...replaysIn(number),
       ...(number === ownSearchAt ? [{ of: "scenario", number: 0, variation, ...ownSearch[variety] } as const] : []),
       ...(number % quorumCellEvery === firstSearches

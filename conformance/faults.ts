@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { Phase } from "../src/commands/test/concurrent/phase.ts"
 import type { Assignment, Workload } from "../src/commands/test/concurrent/workload.ts"
 import type { FaultRound } from "../src/commands/test/options.ts"
-import type { ServerProcesses } from "../src/servers/server-processes.ts"
-import { waitFor } from "../src/servers/waiting.ts"
+import type { ServerProcesses } from "../src/real-servers/server-processes.ts"
+import { waitFor } from "../src/real-servers/waiting.ts"
 import type { History } from "../src/wire/recorder/history.ts"
 
 /** `kill` ends a server at once, `stop` in order, and `pause` lets it sleep. */

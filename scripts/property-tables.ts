@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
+import { wrongModelOf } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
-import { wrongModelOf } from "../properties/wrong-models/index.ts"
 import type { Property } from "../src/engine/index.ts"
 import { configsByGrain } from "../src/formats/spec/grains.ts"
 import { readRules } from "../src/formats/spec/rules.ts"

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
+import { judged, type WrongModel, wrongModels } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
-import { judged, type WrongModel, wrongModels } from "../properties/wrong-models/index.ts"
 import { pairOf } from "../src/commands/bugs/pair.ts"
 import { bugTraceAgain, foundTraceText } from "../src/commands/bugs/trace.ts"
 import { tracePlan } from "../src/commands/bugs/trace-plan.ts"

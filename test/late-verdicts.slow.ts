@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { orders, small } from "../properties/mutants/small-clusters.ts"
 import { systems } from "../properties/systems.ts"
-import { orders, small } from "../properties/wrong-models/small-clusters.ts"
 import { noKraftBudgets } from "../src/model/kraft/index.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "./toy-io.ts"
 

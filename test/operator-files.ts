@@ -1,9 +1,9 @@
 import { noReplicas } from "../src/commands/survive/cluster.ts"
 import { readInputs } from "../src/commands/survive/files/read-inputs.ts"
+import type { Given } from "../src/commands/survive/interpret/given.ts"
+import { understand } from "../src/commands/survive/interpret/understand.ts"
 import { kindsOf } from "../src/commands/survive/kinds.ts"
 import { summaryOf } from "../src/commands/survive/layout.ts"
-import type { Given } from "../src/commands/survive/understand/given.ts"
-import { understand } from "../src/commands/survive/understand/understand.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
 
 const root = toyRoot()

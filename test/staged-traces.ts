@@ -1,6 +1,6 @@
 import { systems } from "../properties/systems.ts"
-import { isObstacle, type Plan } from "../src/commands/lockstep/stage/plan.ts"
-import { planOf } from "../src/commands/lockstep/stage/planner.ts"
+import { isObstacle, type Plan } from "../src/commands/lockstep/reproduce/plan.ts"
+import { planOf } from "../src/commands/lockstep/reproduce/planner.ts"
 import { readTrace, type Trace } from "../src/formats/trace/read.ts"
 import { noKraftBudgets } from "../src/model/kraft/index.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"

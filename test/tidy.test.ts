@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
+import { wrongModels } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
-import { wrongModels } from "../properties/wrong-models/index.ts"
 import { configsByGrain } from "../src/formats/spec/grains.ts"
 import { readRules } from "../src/formats/spec/rules.ts"
 import { propertiesByName } from "../src/formats/spec/system.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judged, wrongModels } from "../properties/wrong-models/index.ts"
+import { judged, wrongModels } from "../properties/mutants/index.ts"
 import { examineChoice } from "../scripts/bench/blind/examine.ts"
 import { explore } from "../src/engine/index.ts"
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { errorCode } from "../../src/wire/kafka/errors.ts"
 import { compareWithKafka } from "./campaign.ts"
 import { releases, startKafka } from "./kafka.ts"

@@ -1,4 +1,4 @@
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { ByteReader } from "../../src/wire/bytes.ts"
 import { Room } from "../../src/wire/garbled.ts"
 import { readStruct } from "../../src/wire/kafka/codec.ts"

@@ -1,5 +1,5 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
-import type { KafkaRelease, Release } from "../../src/servers/releases.ts"
+import type { KafkaRelease, Release } from "../../src/real-servers/releases.ts"
 import type { History } from "../../src/wire/recorder/history.ts"
 
 export interface Attempt<On extends Release = KafkaRelease> {

@@ -1,5 +1,5 @@
 import { Kafka, logLevel, Partitioners } from "kafkajs"
-import { waitFor } from "../../src/servers/waiting.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import { readRecords } from "../../src/wire/kafka/records.ts"
 import { Filter } from "../live/filter.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"

@@ -1,5 +1,5 @@
 import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
-import type { PartitionView, Request, Round, ServerEvent } from "../../src/commands/lockstep/tape/tape.ts"
+import type { PartitionView, Request, Round, ServerEvent } from "../../src/commands/lockstep/recording/tape.ts"
 import { columns } from "../../src/support/columns.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 

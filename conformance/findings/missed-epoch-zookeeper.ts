@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { waitFor } from "../../src/servers/waiting.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
 import { Stage } from "./stage.ts"

@@ -1,5 +1,5 @@
-import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import type { Settings } from "../../src/servers/server-processes.ts"
+import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { Settings } from "../../src/real-servers/server-processes.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 import { ProducerStage } from "./producer-stage.ts"
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
+import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 import { QuorumView } from "./quorum-view.ts"
 

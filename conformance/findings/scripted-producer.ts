@@ -1,4 +1,4 @@
-import { waitFor } from "../../src/servers/waiting.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import type { Api } from "../../src/wire/kafka/messages.ts"
 import type { Call, Partition } from "../../src/wire/recorder/kafka/calls/call.ts"

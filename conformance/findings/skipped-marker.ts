@@ -1,5 +1,5 @@
 import { appendFileSync } from "node:fs"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Listener } from "../../src/wire/listen.ts"
 import { startDelayer } from "./delayer.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"

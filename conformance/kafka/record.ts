@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { connectToKafka } from "../../src/commands/test/kafka/cluster.ts"
 import { type FaultRound, ownPrefix } from "../../src/commands/test/options.ts"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { History } from "../../src/wire/recorder/history.ts"
 import { parseUrl } from "../../src/wire/url.ts"
 import { type Recording, recordPhase, type Target } from "../faults.ts"

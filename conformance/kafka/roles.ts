@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { waitFor } from "../../src/servers/waiting.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import type { Target } from "../faults.ts"
 
 /** The leader of each partition, once every broker knows that all replicas are in sync. */

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from "vitest"
 import { surviveLive } from "../../src/commands/survive/survive-live.ts"
 import type { TestOptions } from "../../src/commands/test/options.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
-import { loginOf, startConfigured } from "./lawful/kafka.ts"
+import { loginOf, startConfigured } from "./valid-configs/kafka.ts"
 
 let started: Awaited<ReturnType<typeof startConfigured>>
 beforeAll(async () => {

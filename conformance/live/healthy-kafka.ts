@@ -1,7 +1,7 @@
-import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import type { ClusterPlan } from "../../src/servers/kafka-settings.ts"
-import type { KafkaRelease } from "../../src/servers/releases.ts"
-import type { Settings } from "../../src/servers/server-processes.ts"
+import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { ClusterPlan } from "../../src/real-servers/kafka-settings.ts"
+import type { KafkaRelease } from "../../src/real-servers/releases.ts"
+import type { Settings } from "../../src/real-servers/server-processes.ts"
 
 /** Real Kafka with its usual time limits, to pass `quorate test`. 3.9.1 runs with ZooKeeper. */
 export function startHealthyKafka(

@@ -2,7 +2,7 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { readCases } from "../../src/commands/test/files/cases.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { folderOf } from "../servers/other-brokers.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
 

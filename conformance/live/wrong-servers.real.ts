@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { rulesOf } from "../../src/commands/test/catalog.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import { parseUrl } from "../../src/wire/url.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
+import { concurrentWrongServers } from "./mutants/concurrency.ts"
+import { wrongServers } from "./mutants/index.ts"
 import { noisyHooks } from "./noise.ts"
 import { catchWrongServer, testThrough } from "./through-filter.ts"
-import { concurrentWrongServers } from "./wrong/concurrency.ts"
-import { wrongServers } from "./wrong/index.ts"
 
 const features = kafkaModel.features.map(({ name }) => name)
 

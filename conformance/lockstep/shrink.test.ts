@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import type { Move, Request, Round, ServerEvent } from "../../src/commands/lockstep/tape/tape.ts"
+import type { Move, Request, Round, ServerEvent } from "../../src/commands/lockstep/recording/tape.ts"
 import { repeated, shrunk } from "./examine.ts"
 import { type KafkaTypes, kafka } from "./kafka/subject.ts"
 import { outagesOf } from "./shrink.ts"

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { testServer } from "../../src/commands/test/test-server.ts"
-import { jarsOf } from "../../src/servers/jars.ts"
-import { javaProgram } from "../../src/servers/java.ts"
-import { classArchive } from "../../src/servers/kafka-cluster.ts"
+import { jarsOf } from "../../src/real-servers/jars.ts"
+import { javaProgram } from "../../src/real-servers/java.ts"
+import { classArchive } from "../../src/real-servers/kafka-cluster.ts"
 import { startHealthyKafka } from "../live/healthy-kafka.ts"
 
 /** The tests start over a hundred servers. So Java first archives the classes that one of them loads (class data sharing). */

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { ServerProcesses } from "../../src/servers/server-processes.ts"
-import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
+import { ServerProcesses } from "../../src/real-servers/server-processes.ts"
+import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 

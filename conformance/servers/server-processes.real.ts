@@ -2,12 +2,12 @@ import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { existsSync } from "node:fs"
 import { expect, test } from "vitest"
-import { waitFor } from "../../src/servers/waiting.ts"
-import { modeOf } from "../../src/servers/zookeeper-server.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
+import { modeOf } from "../../src/real-servers/zookeeper-server.ts"
 
 /** Starts servers, says where they are, and never ends by itself. */
 const program = `
-import { ZooKeeperEnsemble } from "./src/servers/zookeeper-ensemble.ts"
+import { ZooKeeperEnsemble } from "./src/real-servers/zookeeper-ensemble.ts"
 const { servers, processes } = await ZooKeeperEnsemble.start()
 console.log(JSON.stringify({ servers, folder: processes.folder }))
 setInterval(() => {}, 1000)

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { type Answers, type Api, only, type Requests } from "../../src/wire/kafka/messages.ts"

@@ -1,5 +1,5 @@
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { untilStarted, waitFor } from "../../src/servers/waiting.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
 import type { Answers } from "../../src/wire/kafka/messages.ts"
 import { Failed } from "./application.ts"
 

@@ -1,6 +1,6 @@
 import { expect, vi } from "vitest"
 import { surviveLive } from "../../src/commands/survive/survive-live.ts"
-import type { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { quorate } from "../../test/toy-io.ts"
 
 /** The columns of a row in the table of `quorate survive`. */

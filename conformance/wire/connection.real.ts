@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { KafkaCluster } from "../../src/servers/kafka-cluster.ts"
-import { waitFor } from "../../src/servers/waiting.ts"
+import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
 import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { jarsOf } from "../../src/servers/jars.ts"
+import { jarsOf } from "../../src/real-servers/jars.ts"
 import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
 import { apis } from "../../src/wire/kafka/messages.ts"
 

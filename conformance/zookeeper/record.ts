@@ -1,6 +1,6 @@
 import { ZooKeeperWorkload } from "../../src/commands/test/concurrent/zookeeper/index.ts"
-import type { ZooKeeperEnsemble } from "../../src/servers/zookeeper-ensemble.ts"
-import { addressOf } from "../../src/servers/zookeeper-server.ts"
+import type { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
+import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
 import { History } from "../../src/wire/recorder/history.ts"
 import { type Recording, recordPhase } from "../faults.ts"
 

@@ -1,4 +1,4 @@
-import { waitFor } from "../../src/servers/waiting.ts"
+import { waitFor } from "../../src/real-servers/waiting.ts"
 import type { WriteOperation } from "../../src/wire/zookeeper/operations.ts"
 import { Session } from "../../src/wire/zookeeper/session.ts"
 

@@ -4,7 +4,7 @@ import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import { batchesFrom } from "../../src/model/compaction/log.ts"
 import type { OfBroker } from "../../src/model/compaction/replication.ts"
 import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
-import { type Needs, need } from "../needs/need.ts"
+import { type Needs, need } from "../preconditions/need.ts"
 import { runningReaders, wrongKeys } from "./facts.ts"
 import { passIn } from "./replicas.ts"
 

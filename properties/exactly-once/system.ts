@@ -4,8 +4,8 @@ import { exactlyOnceSettings } from "../../src/model/groups/exactly-once/known-s
 import { exactlyOnce } from "../../src/model/groups/exactly-once/model.ts"
 import { exactlyOnceWorld } from "../../src/model/groups/exactly-once/world.ts"
 import { newerInGroups } from "../../src/model/groups/known-settings.ts"
-import { needsOfExactlyOnce } from "../needs/exactly-once.ts"
-import { byNeeds } from "../needs/need.ts"
+import { needsOfExactlyOnce } from "../preconditions/exactly-once.ts"
+import { byNeeds } from "../preconditions/need.ts"
 import { groupsFitting } from "../trace-fitting.ts"
 import { exactlyOnceProperties } from "./index.ts"
 

@@ -1,5 +1,5 @@
 import type { Model, Property } from "../../src/engine/index.ts"
-import type { KafkaConfig } from "../needs/cluster-facts.ts"
+import type { KafkaConfig } from "../preconditions/cluster-facts.ts"
 import { clientsDoNotFail } from "./clients-do-not-fail.ts"
 import { consumersSkipNothing } from "./consumers-skip-nothing.ts"
 import { leadersKnowMinInsyncReplicas } from "./leaders-know-min-insync-replicas.ts"

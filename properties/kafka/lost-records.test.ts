@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { type AlwaysNext, alwaysNext, exhaustive, type Model, type Property } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
+import { small } from "../mutants/small-clusters.ts"
 import { systems } from "../systems.ts"
-import { small } from "../wrong-models/small-clusters.ts"
 
 const [system] = systems.filter(({ name }) => name === "cluster")
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { exhaustive } from "../../src/engine/index.ts"
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
+import type { Config } from "../mutants/mutant.ts"
+import { correctedKraft, orders } from "../mutants/small-clusters.ts"
 import { systems } from "../systems.ts"
-import { correctedKraft, orders } from "../wrong-models/small-clusters.ts"
-import type { Config } from "../wrong-models/wrong-model.ts"
 
 const kraft = systems.find(({ name }) => name === "kraft")
 

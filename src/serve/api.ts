@@ -1,7 +1,7 @@
 import type { Kafka } from "../model/broker/config.ts"
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import { readingCommitted } from "../model/open/transaction-index.ts"
+import { readingCommitted } from "../model/served/transaction-index.ts"
 import type { Address } from "../wire/dial.ts"
 import { type ErrorName, errorCode } from "../wire/kafka/errors.ts"
 import { type StructOf, uuid } from "../wire/kafka/fields.ts"

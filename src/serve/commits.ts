@@ -1,6 +1,6 @@
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { OffsetCommit } from "../model/groups/coordinator/requests.ts"
-import type { Commit } from "../model/open/group-shard.ts"
+import type { Commit } from "../model/served/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
 import { type AnyError, type Arrived, code, type RequestOf } from "./api.ts"
 import { topicsToChange } from "./offset-topics.ts"

@@ -1,7 +1,7 @@
 import { batchesRetained } from "../model/broker/decisions/producer-state.ts"
 import { isGap } from "../model/broker/replica/gaps.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import { directoryOf } from "../model/open/log-cleaner.ts"
+import { directoryOf } from "../model/served/log-cleaner.ts"
 import { cached } from "../support/collections.ts"
 import { batchLayout } from "../wire/kafka/records/produced.ts"
 import { readBatches } from "../wire/kafka/records.ts"

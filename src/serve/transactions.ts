@@ -1,4 +1,4 @@
-import type { TransactionResult } from "../driver/open/transaction-calls.ts"
+import type { TransactionResult } from "../driver/served/transaction-calls.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import type { Identity, Protocol, TransactionalId, TransactionState } from "../model/transactions/entries.ts"
 import { transactionLog } from "../model/transactions/entries.ts"

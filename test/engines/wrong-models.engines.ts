@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judged, wrongModels } from "../../properties/wrong-models/index.ts"
+import { judged, wrongModels } from "../../properties/mutants/index.ts"
 import { exhaustive } from "../../src/engine/index.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 

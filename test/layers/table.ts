@@ -33,7 +33,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
     "The log cleaner, and a partition with keys and gaps",
   ],
   [
-    "model/open",
+    "model/served",
     "model/compaction model/broker model/transactions model/kraft model/groups",
     "A KRaft cluster whose clients are outside the model",
   ],
@@ -52,7 +52,7 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["properties", "engine model oracle/history formats/spec/system support/errors", "Properties and mutants"],
   ["driver", "engine model properties formats/spec support", "Applies an event to a model, and lets it settle"],
   ["wire", "support node node-forge zstddec", "The protocols, the listener and the recording client"],
-  ["servers", "wire support node", "Downloads real releases, and starts them"],
+  ["real-servers", "wire support node", "Downloads real releases, and starts them"],
   [
     "serve",
     "driver model wire support node zod yaml re2js",
@@ -67,14 +67,14 @@ export const layers: readonly (readonly [part: string, mayImport: string, holds:
   ["commands/bugs", "formats minisearch stemmer", "Finds and reproduces known bugs, and compares releases"],
   ["commands/knockout", "formats", "Disables one rule at a time"],
   ["commands/survive", "driver model formats wire", "Reads a cluster, and tries its failures"],
-  ["commands/lockstep", "driver model properties formats servers wire", "Recordings, and `replay --real`"],
+  ["commands/lockstep", "driver model properties formats real-servers wire", "Recordings, and `replay --real`"],
   ["commands/test", "oracle wire", "Tests a running server"],
   ["commands/chaos", "serve/index wire cross-spawn", "Runs an application under random faults"],
   ["commands/vectors", "oracle/strict model/zookeeper/data", "Writes test vectors"],
   ["page", "commands/test engine formats oracle properties preact preact-render-to-string zod", "The page of `--html`"],
   [
     "cli",
-    "commands engine formats model oracle page properties serve servers support wire node yaml jiti",
+    "commands engine formats model oracle page properties serve real-servers support wire node yaml jiti",
     "Parses, prints and exits",
   ],
   [

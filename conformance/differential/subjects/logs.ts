@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
-import type { Settings } from "../../../src/servers/server-processes.ts"
+import type { Settings } from "../../../src/real-servers/server-processes.ts"
 import { uuid } from "../../../src/wire/kafka/fields.ts"
 import type { Pair, Versions } from "../pair.ts"
 import { mostly, step } from "../subject.ts"

@@ -1,4 +1,4 @@
-import { waitFor } from "../../../src/servers/waiting.ts"
+import { waitFor } from "../../../src/real-servers/waiting.ts"
 import type { Attempt, Finding, Outcome } from "../finding.ts"
 import { batchesAt } from "../partition-view.ts"
 import { succeeds } from "../scripted-producer.ts"

@@ -1,4 +1,4 @@
-import { waitFor } from "../../../src/servers/waiting.ts"
+import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { type Answers, only } from "../../../src/wire/kafka/messages.ts"
 import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted, writeBatches } from "../../../src/wire/kafka/records.ts"

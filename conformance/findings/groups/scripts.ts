@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { waitFor } from "../../../src/servers/waiting.ts"
+import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { errorName } from "../../../src/wire/kafka/errors.ts"
 import { type GroupScript, type GroupStage, type Member, until } from "./group-stage.ts"
 

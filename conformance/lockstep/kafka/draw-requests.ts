@@ -1,4 +1,4 @@
-import type { PartitionView, Request } from "../../../src/commands/lockstep/tape/tape.ts"
+import type { PartitionView, Request } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { type Option, someOf, weighted } from "../chance.ts"
 

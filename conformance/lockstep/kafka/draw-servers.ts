@@ -5,7 +5,7 @@ import {
   upOf,
   whyUnplayable,
 } from "../../../src/commands/lockstep/real/playable.ts"
-import type { ServerEvent } from "../../../src/commands/lockstep/tape/tape.ts"
+import type { ServerEvent } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { weighted } from "../chance.ts"
 

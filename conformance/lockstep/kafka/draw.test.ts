@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { PartitionView, Round } from "../../../src/commands/lockstep/tape/tape.ts"
+import type { PartitionView, Round } from "../../../src/commands/lockstep/recording/tape.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { chanceFrom } from "../chance.ts"
 import { kafka } from "./subject.ts"

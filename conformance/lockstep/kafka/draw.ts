@@ -1,5 +1,5 @@
 import { hasQuorum, statusesAfter, upOf } from "../../../src/commands/lockstep/real/playable.ts"
-import type { ClusterShape, Move, Request, Round } from "../../../src/commands/lockstep/tape/tape.ts"
+import type { ClusterShape, Move, Request, Round } from "../../../src/commands/lockstep/recording/tape.ts"
 import type { Chance } from "../../../src/engine/index.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { EpisodeSize } from "../subject.ts"

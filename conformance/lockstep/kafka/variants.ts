@@ -1,4 +1,4 @@
-import type { Move } from "../../../src/commands/lockstep/tape/tape.ts"
+import type { Move } from "../../../src/commands/lockstep/recording/tape.ts"
 import { chanceFrom } from "../chance.ts"
 
 /** With more topics, a round takes much longer. */

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { storedTapes } from "../../../src/commands/lockstep/tape/stored.ts"
+import { storedTapes } from "../../../src/commands/lockstep/recording/stored.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { compareEnsemble } from "./compare.ts"
 import { readEnsembleTape } from "./tape.ts"

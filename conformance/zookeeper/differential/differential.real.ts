@@ -1,6 +1,6 @@
 import { afterAll, expect, test, vi } from "vitest"
+import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
 import { startEnsemble } from "../../../src/serve/index.ts"
-import { ZooKeeperEnsemble } from "../../../src/servers/zookeeper-ensemble.ts"
 import { scripts } from "./scripts.ts"
 import { create } from "./steps.ts"
 import { Transcript } from "./transcript.ts"

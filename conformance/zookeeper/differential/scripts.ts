@@ -1,4 +1,4 @@
-import { waitFor } from "../../../src/servers/waiting.ts"
+import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { newTicket } from "../../../src/wire/zookeeper/connection.ts"
 import { requests } from "../../../src/wire/zookeeper/requests.ts"
 import { acl, children, create, exists, get, multi, raw, remove, set } from "./steps.ts"

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { type Always, exhaustive, replay, type Step } from "../../../src/engine/index.ts"
 import { type Proposal, serverIn, type ZabState, zab, zabConfig } from "../../../src/model/published/zab/index.ts"
 import { isSameTxn } from "../../../src/model/published/zab/txns.ts"
-import { judged, wrongModels } from "../../wrong-models/index.ts"
+import { judged, wrongModels } from "../../mutants/index.ts"
 import { deliveredBy, isBefore, positionOf } from "./delivered.ts"
 import { zabProperties } from "./index.ts"
 

@@ -1,7 +1,7 @@
 import { rollingRestart, someFail } from "../../commands/survive/failures.ts"
+import { understand } from "../../commands/survive/interpret/understand.ts"
 import { kindsOf } from "../../commands/survive/kinds.ts"
 import { rowOf } from "../../commands/survive/rows.ts"
-import { understand } from "../../commands/survive/understand/understand.ts"
 import { wrapped } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { failureTable } from "../survive/table.ts"

@@ -1,4 +1,4 @@
-import { storedTapes } from "../../commands/lockstep/tape/stored.ts"
+import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { unmodelledBugs } from "../../formats/spec/left-out.ts"
 import type { System } from "../../formats/spec/system.ts"

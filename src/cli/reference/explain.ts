@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { liveSystems, ruleIn, rulesOf } from "../../commands/test/catalog.ts"
-import { kindText, titles } from "../../commands/test/words/sentences.ts"
+import { kindText, titles } from "../../commands/test/messages/sentences.ts"
 import { propertiesNamed } from "../../engine/index.ts"
 import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { ownWords, type Word } from "../../formats/spec/glossary.ts"

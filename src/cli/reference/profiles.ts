@@ -1,4 +1,4 @@
-import { storedTapes } from "../../commands/lockstep/tape/stored.ts"
+import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
 import { profileChoices } from "../../formats/spec/choices.ts"
 import { type LeftOut, leftOutOf } from "../../formats/spec/left-out.ts"
 import { type Profile, profileFor, readProfiles, unknownProfile } from "../../formats/spec/profiles.ts"

@@ -1,7 +1,8 @@
 import type { Seen } from "../../commands/lockstep/instance/difference.ts"
 import { seenText } from "../../commands/lockstep/instance/words.ts"
-import type { Deviation } from "../../commands/lockstep/stage/expectation.ts"
-import type { Played, Staged } from "../../commands/lockstep/stage/perform.ts"
+import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../commands/lockstep/recording/tape.ts"
+import type { Deviation } from "../../commands/lockstep/reproduce/expectation.ts"
+import type { Played, Staged } from "../../commands/lockstep/reproduce/perform.ts"
 import {
   type Cue,
   isObstacle,
@@ -9,8 +10,7 @@ import {
   type Plan,
   type StagedRound,
   stillOpen,
-} from "../../commands/lockstep/stage/plan.ts"
-import type { ClusterShape, PartitionView, Request, ServerEvent } from "../../commands/lockstep/tape/tape.ts"
+} from "../../commands/lockstep/reproduce/plan.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import { unreachable } from "../../support/errors.ts"

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { undisturbed } from "../../commands/lockstep/real/errors.ts"
-import { type Played, perform, type Staged } from "../../commands/lockstep/stage/perform.ts"
-import { type Cue, isObstacle, type Plan } from "../../commands/lockstep/stage/plan.ts"
-import { planOrStandIn } from "../../commands/lockstep/stage/stand-in.ts"
-import type { Round } from "../../commands/lockstep/tape/tape.ts"
+import type { Round } from "../../commands/lockstep/recording/tape.ts"
+import { type Played, perform, type Staged } from "../../commands/lockstep/reproduce/perform.ts"
+import { type Cue, isObstacle, type Plan } from "../../commands/lockstep/reproduce/plan.ts"
+import { planOrStandIn } from "../../commands/lockstep/reproduce/stand-in.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { wrapped } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"
@@ -73,7 +73,7 @@ async function unlessInterrupted(run: Promise<Run>, io: Io): Promise<Run> {
   do await sleep(100)
   while (!hasEnded && !io.isInterrupted())
   if (!io.isInterrupted()) return run
-  const { closeAllServers } = await import("../../servers/server-processes.ts")
+  const { closeAllServers } = await import("../../real-servers/server-processes.ts")
   await closeAllServers()
   return { staged: undefined, played: [] }
 }

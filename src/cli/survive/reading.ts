@@ -1,5 +1,5 @@
-import type { Taken } from "../../commands/survive/understand/findings.ts"
-import type { Reading } from "../../commands/survive/understand/understand.ts"
+import type { Taken } from "../../commands/survive/interpret/findings.ts"
+import type { Reading } from "../../commands/survive/interpret/understand.ts"
 import { groupedBy } from "../../support/collections.ts"
 import { beside } from "../../support/columns.ts"
 import { counted } from "../../support/text.ts"

@@ -1,3 +1,4 @@
+import type { Reading } from "../../commands/survive/interpret/understand.ts"
 import { defaultTopics } from "../../commands/survive/kinds.ts"
 import { hasQuorum, mistakesOf } from "../../commands/survive/layout.ts"
 import type { Loss, LossKind } from "../../commands/survive/losses.ts"
@@ -5,7 +6,6 @@ import type { Breach, Broken, Judged } from "../../commands/survive/requirement.
 import type { Chapter } from "../../commands/survive/runs/chapter.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
-import type { Reading } from "../../commands/survive/understand/understand.ts"
 import { columns, widest } from "../../support/columns.ts"
 import { counted, grouped, listed, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"

@@ -1,7 +1,7 @@
+import { divergenceLines } from "../../commands/test/messages/divergence-lines.ts"
+import { plainLook } from "../../commands/test/messages/look.ts"
+import { failsTest, findingText, remarks, shownFeatures, type Tested } from "../../commands/test/messages/sentences.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../../commands/test/report.ts"
-import { divergenceLines } from "../../commands/test/words/divergence-lines.ts"
-import { plainLook } from "../../commands/test/words/look.ts"
-import { failsTest, findingText, remarks, shownFeatures, type Tested } from "../../commands/test/words/sentences.ts"
 import { type Case, junitXml } from "../print/junit.ts"
 
 /** A suite for each feature, and a case for each rule. Only what fails the test fails here. */

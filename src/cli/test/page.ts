@@ -1,4 +1,4 @@
-import { markOf } from "../../commands/test/words/divergence-lines.ts"
+import { markOf } from "../../commands/test/messages/divergence-lines.ts"
 import {
   effortText,
   failsTest,
@@ -10,8 +10,8 @@ import {
   type Tested,
   titles,
   verdictMarks,
-} from "../../commands/test/words/sentences.ts"
-import { featureHeads, featureRows, ruleMark } from "../../commands/test/words/table.ts"
+} from "../../commands/test/messages/sentences.ts"
+import { featureHeads, featureRows, ruleMark } from "../../commands/test/messages/table.ts"
 import type { TestPage } from "../../page/test-page-data.ts"
 import { grouped } from "../../support/text.ts"
 

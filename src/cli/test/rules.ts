@@ -1,5 +1,5 @@
 import { type ListedRule, liveSystems, rulesOf } from "../../commands/test/catalog.ts"
-import { kindText, titles } from "../../commands/test/words/sentences.ts"
+import { kindText, titles } from "../../commands/test/messages/sentences.ts"
 import { counted, wrapped } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { type Io, paintFor } from "../io.ts"

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { combined, compose, described, kraftNodes, meaning, threeCopies } from "../../../test/operator-files.ts"
 import { adviceFor } from "./advice.ts"
-import type { Given } from "./understand/given.ts"
+import type { Given } from "./interpret/given.ts"
 
 function advice(given: Given, ...files: readonly string[]) {
   const { layout, kind } = meaning(files, { ...(files.length === 0 && { controllers: 3 }), ...given })

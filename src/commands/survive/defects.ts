@@ -4,7 +4,7 @@ import { readEntriesWith } from "../../formats/spec/bugs.ts"
 import { type Defect, defectOf, defectsIn } from "../../formats/spec/defects.ts"
 import type { Need } from "../../formats/spec/impact.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import type { Understood } from "./understand/understand.ts"
+import type { Understood } from "./interpret/understand.ts"
 
 /** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an ensemble's ZooKeeper version. */
 export interface ReleaseDefects {

@@ -2,7 +2,7 @@ import { z } from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { dotted } from "../../support/problem.ts"
 import { check } from "../../support/validate.ts"
-import type { Given } from "./understand/given.ts"
+import type { Given } from "./interpret/given.ts"
 
 /** The cluster to check, and the failures it must survive. Without `files` and `texts`, the default cluster is used. */
 export interface SurviveOptions extends Given {

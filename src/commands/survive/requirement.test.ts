@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { meaning } from "../../../test/operator-files.ts"
+import type { Given } from "./interpret/given.ts"
 import { failureIn } from "./required-failure.ts"
 import { judged } from "./requirement.ts"
-import type { Given } from "./understand/given.ts"
 
 function judge(requires: string, given: Given = {}) {
   const { layout } = meaning([], given)

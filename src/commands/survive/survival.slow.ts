@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { combined, compose, kraftNodes, meaning } from "../../../test/operator-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
+import type { Given } from "./interpret/given.ts"
 import { type LossKind, lossesOf } from "./losses.ts"
 import { type Row, rowsOf } from "./rows.ts"
-import type { Given } from "./understand/given.ts"
 
 const usualCluster: Given = {}
 const kraft: Given = { controllers: 3 }

@@ -3,11 +3,11 @@ import { printable } from "../../support/printable.ts"
 import { ensembleSurvivalOf } from "./ensemble/survival.ts"
 import { readInputs } from "./files/read-inputs.ts"
 import type { Described } from "./files/setting.ts"
+import { type Reading, type Understood, understand } from "./interpret/understand.ts"
 import { isEnsemble } from "./layout.ts"
 import { checkOptions, type SurviveOptions } from "./options.ts"
 import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Question, type Survival, survivalOf } from "./survival.ts"
-import { type Reading, type Understood, understand } from "./understand/understand.ts"
 
 /** A value without its functions, as JSON has it. */
 type Plain<T> = T extends readonly (infer Item)[]

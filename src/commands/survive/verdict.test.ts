@@ -3,9 +3,9 @@ import { expect, test } from "vitest"
 import { compose, described, service, threeCopies, withZooKeeper } from "../../../test/operator-files.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readInputs } from "./files/read-inputs.ts"
+import type { Given } from "./interpret/given.ts"
+import { understand } from "./interpret/understand.ts"
 import { failureIn } from "./required-failure.ts"
-import type { Given } from "./understand/given.ts"
-import { understand } from "./understand/understand.ts"
 import { verdictOn } from "./verdict.ts"
 
 function gate(text: string, requires = "any broker", given: Given = {}): string {

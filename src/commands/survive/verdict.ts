@@ -2,10 +2,10 @@ import { cached } from "../../support/collections.ts"
 import { judgedEnsemble } from "./ensemble/rows.ts"
 import type { Failure } from "./failures.ts"
 import type { Gap } from "./files/setting.ts"
+import type { Understood } from "./interpret/understand.ts"
 import { isEnsemble, type Layout } from "./layout.ts"
 import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Judged, judged } from "./requirement.ts"
-import type { Understood } from "./understand/understand.ts"
 
 /**
  * Checks a requirement, and consults the doubts. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.

@@ -1,7 +1,7 @@
+import { plainLook } from "./messages/look.ts"
+import { reportLines } from "./messages/report-lines.ts"
 import type { TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
-import { plainLook } from "./words/look.ts"
-import { reportLines } from "./words/report-lines.ts"
 
 /**
  * Sends random requests to a live server, compares each response with a strict model, and shrinks each divergence. `url` is

@@ -17,6 +17,7 @@ export * from "./decisions/leader-election.ts"
 export * from "./decisions/leader-epochs.ts"
 export * from "./decisions/reassignment.ts"
 export * from "./decisions/replica-assignment.ts"
+export { kafkaDeeds, kafkaStory } from "./descriptions/index.ts"
 export {
   assignmentFunction,
   coldDataPlane,
@@ -32,5 +33,4 @@ export type { StoredIsr } from "./replica/stored-isr.ts"
 export { startState, withExpiredMetadata } from "./start-states.ts"
 export type * from "./state.ts"
 export type * from "./stored-metadata.ts"
-export { kafkaDeeds, kafkaStory } from "./story/index.ts"
 export { mistakesInTopics } from "./topics-config.ts"

@@ -5,10 +5,10 @@ import { upTo } from "../up-to.ts"
 import { cleanupActions } from "./cleanup.ts"
 import { clientActions } from "./clients.ts"
 import type { CompactionConfig } from "./config.ts"
+import { compactionStory } from "./descriptions.ts"
 import { emptyLog } from "./log.ts"
 import { replicationActions } from "./replication.ts"
 import type { CompactedPartition } from "./state.ts"
-import { compactionStory } from "./story.ts"
 
 /** The model `compaction`: one partition whose replicas compact and delete their logs independently. */
 export function compaction(config: CompactionConfig): Model<CompactedPartition> {

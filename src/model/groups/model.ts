@@ -6,11 +6,11 @@ import { inFixedOrder } from "../schedule.ts"
 import { combined } from "../story-parts.ts"
 import { expireOffset } from "./actions/expiry.ts"
 import { type GroupsConfig, promptInGroups } from "./config.ts"
+import { groupStory } from "./descriptions/index.ts"
 import { beforeGroup, groupActions, groupComponents, withFirstConsumers } from "./layer.ts"
 import { oneLogStorage, oneOffsetsLog } from "./one-log.ts"
 import { replicatedOffsetsLog, replicatedStorage } from "./replicas.ts"
 import { type Grouped, type GroupWorld, noGroupHistory } from "./state.ts"
-import { groupStory } from "./story/index.ts"
 
 export const groupWorld = (config: GroupsConfig): GroupWorld => ({
   config,
@@ -46,4 +46,4 @@ export function consumerGroups(config: GroupsConfig): Model<Grouped> {
   )
 }
 
-export { notesOnClients } from "./story/notes.ts"
+export { notesOnClients } from "./descriptions/notes.ts"

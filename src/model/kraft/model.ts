@@ -33,6 +33,7 @@ import { upTo } from "../up-to.ts"
 import { kraftActions } from "./actions/index.ts"
 import { startBroker } from "./brokers/processes.ts"
 import type { KraftClusterConfig } from "./config.ts"
+import { kraftStory } from "./descriptions/index.ts"
 import { kraftFrom } from "./kraft.ts"
 import { metadataInLog } from "./metadata-in-log.ts"
 import { controllerProcess } from "./names.ts"
@@ -41,7 +42,6 @@ import { changesStaticVoters, withoutRunningSpares } from "./quorum/static-voter
 import type { VoterId } from "./quorum/voters.ts"
 import { kraftSchedule } from "./schedule.ts"
 import type { KraftCluster, Metadata } from "./state.ts"
-import { kraftStory } from "./story/index.ts"
 
 const noSymmetry =
   "no two brokers are interchangeable: replicas are assigned and leaders preferred in the order of their ids"

@@ -1,6 +1,6 @@
 import type { Happening, Step, Story } from "../../engine/index.ts"
+import { processText } from "./descriptions.ts"
 import type { Channel } from "./late-channels.ts"
-import { processText } from "./story.ts"
 
 /** Adds the step that only a model with `late` has to its timeline. */
 export const withLateSteps = <S>(story: Story<S>): Story<S> => ({

@@ -39,6 +39,7 @@ import {
 import { startBroker } from "./actions/brokers/lifecycle.ts"
 import { kafkaActions } from "./actions/index.ts"
 import type { ClusterConfig } from "./config.ts"
+import { clusterStory } from "./descriptions/index.ts"
 import { coldKafka, kafkaComponents, kafkaNodes } from "./initial.ts"
 import type { ZkKafka } from "./kafka.ts"
 import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
@@ -46,7 +47,6 @@ import { promptOf } from "./prompt.ts"
 import { isrInZooKeeper } from "./replica/change-isr.ts"
 import { kafkaSchedule } from "./schedule.ts"
 import type { ClusterState } from "./state.ts"
-import { clusterStory } from "./story/index.ts"
 
 const noSymmetry =
   "no two processes are interchangeable: replicas are assigned and leaders preferred in the order of broker ids, and of two equal ZooKeeper servers the one with the larger id wins an election"

@@ -13,6 +13,7 @@ import { type ZooKeeperConfig, zooKeeperConfig } from "./config.ts"
 import { parentPath, sharedPath } from "./data/paths.ts"
 import { newestIn, treeWith } from "./data/tree.ts"
 import { zxid } from "./data/zxid.ts"
+import { ensembleStory } from "./descriptions/index.ts"
 import { initialHistory, initialServers, zooKeeperChannels } from "./initial.ts"
 import { hasOwnLists, restartWithMembers, serversWithLists, votersIn } from "./member-changes.ts"
 import { withNewServers } from "./new-servers.ts"
@@ -28,7 +29,6 @@ import {
   zooKeeperChannelKeys,
   zooKeeperComponents,
 } from "./state.ts"
-import { ensembleStory } from "./story/index.ts"
 import { clientsAreAlike } from "./symmetry.ts"
 
 /**

@@ -1,5 +1,5 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { deletionEnd, lowWatermark } from "../../model/open/delete-records.ts"
+import { deletionEnd, lowWatermark } from "../../model/served/delete-records.ts"
 import { type AnyError, type Arrived, code, type FoundPartition, findPartition, liveBrokers, serves } from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { rememberTimes } from "../record-times.ts"

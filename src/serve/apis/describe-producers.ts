@@ -1,4 +1,4 @@
-import { activeProducers } from "../../model/open/active-producers.ts"
+import { activeProducers } from "../../model/served/active-producers.ts"
 import { code, findPartition, serves } from "../api.ts"
 import { timeOfBatch } from "../record-times.ts"
 import { isInternal, mistakeInName } from "../topics.ts"

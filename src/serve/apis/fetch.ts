@@ -3,7 +3,7 @@ import type { PartitionName } from "../../model/broker/ids.ts"
 import { afterGap } from "../../model/broker/replica/gaps.ts"
 import { answerFetch } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { stableEndOf, transactionIndexOf } from "../../model/open/transaction-index.ts"
+import { stableEndOf, transactionIndexOf } from "../../model/served/transaction-index.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
 import {
   type AnyError,

@@ -1,5 +1,5 @@
 import type { GroupResponse } from "../../model/groups/coordinator/requests.ts"
-import type { Commit } from "../../model/open/group-shard.ts"
+import type { Commit } from "../../model/served/group-shard.ts"
 import { type AnswerOf, type Arrived, code, type RequestOf, serves, type TopicReference } from "../api.ts"
 import { askGroup, assignmentOf } from "../groups.ts"
 import { topicsToFetch } from "../offset-topics.ts"

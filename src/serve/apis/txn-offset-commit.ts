@@ -1,5 +1,5 @@
 import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
-import type { Commit } from "../../model/open/group-shard.ts"
+import type { Commit } from "../../model/served/group-shard.ts"
 import { offsetsLog, type Written } from "../../model/transactions/entries.ts"
 import { serves } from "../api.ts"
 import { commitWith } from "../commits.ts"

@@ -1,5 +1,5 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import type { NumberedBatch } from "../../model/open/compacted-log.ts"
+import type { NumberedBatch } from "../../model/served/compacted-log.ts"
 import { cached } from "../../support/collections.ts"
 import { type Batch, isData, largestTime } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"

@@ -1,5 +1,5 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { directoryOf } from "../../model/open/log-cleaner.ts"
+import { directoryOf } from "../../model/served/log-cleaner.ts"
 import { cached } from "../../support/collections.ts"
 import type { Store } from "../store.ts"
 import type { Policy } from "./policy.ts"

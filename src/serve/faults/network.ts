@@ -1,7 +1,7 @@
 import { brokerProcess } from "../../model/broker/names.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
 import { controllerName } from "../../model/kraft/quorum/voters.ts"
-import { outsideClient } from "../../model/open/cluster.ts"
+import { outsideClient } from "../../model/served/cluster.ts"
 import { refuse } from "../usage.ts"
 import { cutLink, type Damage } from "./active.ts"
 import { controllerOf, idOf, type Scene } from "./scene.ts"

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto"
 import { isIP } from "node:net"
-import type { Acl } from "../../model/zookeeper/open/nodes.ts"
+import type { Acl } from "../../model/zookeeper/served/nodes.ts"
 import { Garbled } from "../../wire/garbled.ts"
 
 const entriesMax = 1000

@@ -1,6 +1,6 @@
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
-import { channelTo, removeVisitor, type Visitor } from "../../model/zookeeper/open/state.ts"
+import { channelTo, removeVisitor, type Visitor } from "../../model/zookeeper/served/state.ts"
 import { Frames, framed } from "../../wire/message-socket.ts"
 import { hex } from "../../wire/zookeeper/answers.ts"
 import { newTicket } from "../../wire/zookeeper/connection.ts"

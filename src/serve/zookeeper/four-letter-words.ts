@@ -1,4 +1,4 @@
-import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Connection } from "./connection.ts"
 import { watchCount } from "./handlers.ts"
 import { roleOf } from "./status.ts"

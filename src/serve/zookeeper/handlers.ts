@@ -1,5 +1,5 @@
-import { contentOf } from "../../model/zookeeper/open/nodes.ts"
-import type { OpenWrite } from "../../model/zookeeper/open/writes.ts"
+import { contentOf } from "../../model/zookeeper/served/nodes.ts"
+import type { OpenWrite } from "../../model/zookeeper/served/writes.ts"
 import { read } from "../../model/zookeeper/serving/reads.ts"
 import { rearm } from "../../model/zookeeper/serving/watches.ts"
 import type { ClientConnection, WatchName, Znode } from "../../model/zookeeper/state.ts"

@@ -1,5 +1,5 @@
-import { deletion, EnsembleDriver } from "../../driver/open/ensemble.ts"
-import { emptiedContainers } from "../../model/zookeeper/open/nodes.ts"
+import { deletion, EnsembleDriver } from "../../driver/served/ensemble.ts"
+import { emptiedContainers } from "../../model/zookeeper/served/nodes.ts"
 import { ActiveFaults } from "../faults/active.ts"
 import { Watchers } from "../faults/watchers.ts"
 import { Host } from "../host.ts"

@@ -1,5 +1,5 @@
-import type { Admission } from "../../driver/open/ensemble.ts"
-import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import type { Admission } from "../../driver/served/ensemble.ts"
+import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"
 import type { Host } from "../host.ts"
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto"
-import type { EnsembleDriver } from "../../driver/open/ensemble.ts"
-import type { Visitor } from "../../model/zookeeper/open/state.ts"
+import type { EnsembleDriver } from "../../driver/served/ensemble.ts"
+import type { Visitor } from "../../model/zookeeper/served/state.ts"
 import { isServing } from "../../model/zookeeper/servers.ts"
 import type { SessionId } from "../../model/zookeeper/state.ts"
 import { Garbled } from "../../wire/garbled.ts"

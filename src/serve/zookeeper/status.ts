@@ -1,4 +1,4 @@
-import { contentOf } from "../../model/zookeeper/open/nodes.ts"
+import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Server } from "../../model/zookeeper/state.ts"
 import { groupedBy } from "../../support/collections.ts"
 import type { Keeper } from "./keeper.ts"

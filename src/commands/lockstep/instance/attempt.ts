@@ -1,6 +1,6 @@
 import type { Situation, Trail } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
-import { ofTopic } from "../tape/changes.ts"
+import { ofTopic } from "../recording/changes.ts"
 import { type Mismatch, mismatchOf, type Seen, seenIn } from "./difference.ts"
 import { type Instance, modelTopic } from "./instance.ts"
 import { sendRequest } from "./requests.ts"

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import type { ClusterShape, PartitionView, Request, Round, ServerEvent } from "../tape/tape.ts"
+import type { ClusterShape, PartitionView, Request, Round, ServerEvent } from "../recording/tape.ts"
 import { compareTape } from "./compare.ts"
 import { signatureOf } from "./difference.ts"
 import { comparisonLines } from "./report.ts"

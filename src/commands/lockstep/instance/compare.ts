@@ -1,4 +1,4 @@
-import type { Tape } from "../tape/tape.ts"
+import type { Tape } from "../recording/tape.ts"
 import { type Counts, countsOf } from "./counts.ts"
 import { type Difference, eventName, seenIn, storyOf } from "./difference.ts"
 import type { Rules } from "./instance.ts"

@@ -1,5 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
-import { ofTopic } from "../tape/changes.ts"
+import { ofTopic } from "../recording/changes.ts"
 import type { Result } from "./topics.ts"
 
 /**

@@ -1,6 +1,6 @@
 import { sameData } from "../../../engine/data.ts"
-import { changedFields, ofTopic } from "../tape/changes.ts"
-import type { PartitionView, Round } from "../tape/tape.ts"
+import { changedFields, ofTopic } from "../recording/changes.ts"
+import type { PartitionView, Round } from "../recording/tape.ts"
 
 /** What one side shows of one topic after a round. */
 export interface Seen {

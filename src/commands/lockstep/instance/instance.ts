@@ -5,8 +5,8 @@ import * as kraft from "../../../model/kraft/index.ts"
 import * as zk from "../../../model/zk-mode/index.ts"
 import { cached } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { systemOf } from "../tape/stored.ts"
-import type { ClusterShape } from "../tape/tape.ts"
+import { systemOf } from "../recording/stored.ts"
+import type { ClusterShape } from "../recording/tape.ts"
 import { type KafkaConfig, type Modelled, modelledBy } from "./modelled.ts"
 
 /** Every topic of a recording has a model of its own, and has this name there. */

@@ -3,7 +3,7 @@ import type { DataPlane } from "../../../model/broker/index.ts"
 import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
 import * as kraft from "../../../model/kraft/index.ts"
 import * as zk from "../../../model/zk-mode/index.ts"
-import type { ClusterShape } from "../tape/tape.ts"
+import type { ClusterShape } from "../recording/tape.ts"
 import type { Viewed } from "./view.ts"
 
 export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig

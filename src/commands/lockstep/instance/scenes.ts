@@ -1,6 +1,6 @@
 import type { BrokerId } from "../../../model/broker/index.ts"
-import type { Topics } from "../tape/changes.ts"
-import type { Round, ServerEvent, Tape } from "../tape/tape.ts"
+import type { Topics } from "../recording/changes.ts"
+import type { Round, ServerEvent, Tape } from "../recording/tape.ts"
 
 /** A round, with what follows from the rounds around it. All topics share it. */
 export interface Scene {

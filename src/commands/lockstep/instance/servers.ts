@@ -6,7 +6,7 @@ import { type BrokerId, brokerProcess, replicaName } from "../../../model/broker
 import { controllerProcess } from "../../../model/kraft/names.ts"
 import { serverProcess } from "../../../model/zookeeper/state.ts"
 import { invariant } from "../../../support/errors.ts"
-import type { ServerEvent } from "../tape/tape.ts"
+import type { ServerEvent } from "../recording/tape.ts"
 import type { Instance } from "./instance.ts"
 import type { Scene } from "./scenes.ts"
 

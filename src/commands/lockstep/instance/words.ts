@@ -1,4 +1,4 @@
-import type { Move, PartitionView, Request, Round, ServerEvent } from "../tape/tape.ts"
+import type { Move, PartitionView, Request, Round, ServerEvent } from "../recording/tape.ts"
 import type { Seen } from "./difference.ts"
 
 /** A move in a few words, such as `kill broker 2`. Requests are not named by their topics. */

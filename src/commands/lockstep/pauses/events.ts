@@ -1,7 +1,7 @@
 import type { Step } from "../../../engine/index.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
-import type { OutsideEvent } from "../stage/events.ts"
-import type { Cue } from "../stage/plan.ts"
+import type { OutsideEvent } from "../reproduce/events.ts"
+import type { Cue } from "../reproduce/plan.ts"
 
 /** The model has no such actions, because any of its processes can be slow. A plan needs them. */
 export const pause = (broker: BrokerId): OutsideEvent => ({ action: "Pause", choice: { broker }, step: null })

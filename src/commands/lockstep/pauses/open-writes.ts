@@ -1,6 +1,6 @@
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { errorName } from "../instance/view.ts"
-import { type StagedRound, stillOpen } from "../stage/plan.ts"
+import { type StagedRound, stillOpen } from "../reproduce/plan.ts"
 
 /** The records that some rounds have written, and whose answers had not come by their end. */
 function openRecords(rounds: readonly StagedRound[]): readonly number[] {

@@ -1,4 +1,4 @@
-import type { ServerEvent } from "../tape/tape.ts"
+import type { ServerEvent } from "../recording/tape.ts"
 
 /** Measures for how long brokers are paused or dead. */
 export class Silences {

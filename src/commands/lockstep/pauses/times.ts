@@ -1,4 +1,4 @@
-import type { Cue } from "../stage/plan.ts"
+import type { Cue } from "../reproduce/plan.ts"
 import { Silences } from "./silences.ts"
 
 /** The timers of a real cluster, in milliseconds. */

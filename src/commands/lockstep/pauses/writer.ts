@@ -2,7 +2,7 @@ import type { History } from "../../../wire/recorder/history.ts"
 import type { Partition } from "../../../wire/recorder/kafka/calls/call.ts"
 import { produce } from "../../../wire/recorder/kafka/calls/logs.ts"
 import { type Cluster, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
-import type { Write } from "../tape/tape.ts"
+import type { Write } from "../recording/tape.ts"
 
 /** A write that has no response from Kafka, because its connection broke. */
 const isLost = (error: string): boolean => error === "NETWORK_EXCEPTION" || error === "BROKER_NOT_AVAILABLE"

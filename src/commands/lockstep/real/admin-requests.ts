@@ -1,6 +1,6 @@
 import type { AdminRequest, TopicSettings } from "../../../model/broker/requests.ts"
-import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
-import { usesZooKeeper } from "../../../servers/kafka-settings.ts"
+import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
+import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { errorCode, errorName } from "../../../wire/kafka/errors.ts"
 import { answerMs, ask, resourceTypes } from "./ask.ts"
 import { SpoiledRound } from "./errors.ts"

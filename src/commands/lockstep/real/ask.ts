@@ -1,4 +1,4 @@
-import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import type { Answers, Api, Requests } from "../../../wire/kafka/messages.ts"
 
 /** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { answerMs, ask, resourceTypes } from "./ask.ts"
 import type { Sight } from "./look.ts"
 import { fetchWaitMs } from "./settings.ts"

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { readRecords } from "../../../wire/kafka/records.ts"
 
 const dataOf = ({ processes }: KafkaCluster, broker: number): string => join(processes.folder, `${broker}`, "data")

@@ -1,6 +1,6 @@
-import type { KafkaCluster } from "../../../servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
-import type { PartitionView } from "../tape/tape.ts"
+import type { PartitionView } from "../recording/tape.ts"
 import { ask } from "./ask.ts"
 import { recordsOn } from "./disks.ts"
 import { type Stored, sorted, type Told } from "./quorum.ts"

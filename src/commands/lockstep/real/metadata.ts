@@ -1,5 +1,5 @@
 import type { PartitionMetadata } from "../../../wire/kafka/messages.ts"
-import type { PartitionView } from "../tape/tape.ts"
+import type { PartitionView } from "../recording/tape.ts"
 import type { Sight } from "./look.ts"
 import { sorted, type Told } from "./quorum.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Request } from "../tape/tape.ts"
+import type { Request } from "../recording/tape.ts"
 import type { Sight } from "./look.ts"
 import { withPatience } from "./patience.ts"
 

@@ -1,4 +1,4 @@
-import type { Request } from "../tape/tape.ts"
+import type { Request } from "../recording/tape.ts"
 import type { Sight } from "./look.ts"
 import type { Answers, Requests } from "./requests.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Move, ServerEvent } from "../tape/tape.ts"
+import type { Move, ServerEvent } from "../recording/tape.ts"
 import { type Statuses, whyUnplayable } from "./playable.ts"
 
 const steady: Statuses = { broker: ["up", "paused", "down"], quorum: ["up", "up", "up"] }

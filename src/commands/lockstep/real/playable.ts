@@ -1,4 +1,4 @@
-import type { ClusterShape, Move, ServerEvent } from "../tape/tape.ts"
+import type { ClusterShape, Move, ServerEvent } from "../recording/tape.ts"
 
 export type Status = "up" | "paused" | "down"
 

@@ -1,6 +1,6 @@
-import type { ServerProcesses } from "../../../servers/server-processes.ts"
+import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { Answers } from "../../../wire/kafka/messages.ts"
-import type { PartitionView } from "../tape/tape.ts"
+import type { PartitionView } from "../recording/tape.ts"
 
 /** A partition as the controller has it. One that never had a leader has the epoch -1 with ZooKeeper. */
 export type Assigned = Omit<PartitionView, "logs" | "end">

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { PartitionView } from "../tape/tape.ts"
+import type { PartitionView } from "../recording/tape.ts"
 import { type Circumstances, workLeft } from "./replication.ts"
 
 const healthy: PartitionView = {

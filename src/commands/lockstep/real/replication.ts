@@ -1,5 +1,5 @@
-import { lineOf } from "../../../servers/releases.ts"
-import type { PartitionView } from "../tape/tape.ts"
+import { lineOf } from "../../../real-servers/releases.ts"
+import type { PartitionView } from "../recording/tape.ts"
 import { ask, resourceTypes } from "./ask.ts"
 import { checkpointOf, topicIdOn } from "./disks.ts"
 import type { Views } from "./look.ts"

@@ -1,6 +1,6 @@
 import { errorName } from "../../../wire/kafka/errors.ts"
 import { writeBatch } from "../../../wire/kafka/records.ts"
-import type { Request, Write } from "../tape/tape.ts"
+import type { Request, Write } from "../recording/tape.ts"
 import { type Answer, administer } from "./admin-requests.ts"
 import { answerMs, ask } from "./ask.ts"
 import { SpoiledRound } from "./errors.ts"

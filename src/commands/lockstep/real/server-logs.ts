@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs"
 import { join } from "node:path"
-import type { ServerEvent } from "../tape/tape.ts"
+import type { ServerEvent } from "../recording/tape.ts"
 import type { Servers } from "./servers.ts"
 
 /** What each server has printed in this round. */

@@ -1,6 +1,6 @@
-import type { ClusterPlan } from "../../../servers/kafka-settings.ts"
-import type { Settings } from "../../../servers/server-processes.ts"
-import type { ClusterShape } from "../tape/tape.ts"
+import type { ClusterPlan } from "../../../real-servers/kafka-settings.ts"
+import type { Settings } from "../../../real-servers/server-processes.ts"
+import type { ClusterShape } from "../recording/tape.ts"
 
 /** What a run may set differently. */
 export interface RealOptions extends Pick<ClusterPlan, "settings" | "features" | "classes"> {

@@ -8,7 +8,7 @@ import type { Answers } from "../../../wire/kafka/messages.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { addressText } from "../../../wire/url.ts"
 import { type ConfiguredTopic, cleanerDefaults, type Observed } from "../files/setting.ts"
-import { replicaIds } from "../understand/parts.ts"
+import { replicaIds } from "../interpret/parts.ts"
 import { type Config, configsOf } from "./configs.ts"
 import { notAuthorized, read, type Visit } from "./visit.ts"
 

@@ -15,7 +15,7 @@ import { withResignations } from "../shared-log.ts"
 import { noGroupHistory } from "../state.ts"
 import { applicationActions, followConsumer, rejoinInBackground, waitsWith } from "./application.ts"
 import { type ExactlyOnceConfig, promptInExactlyOnce } from "./config.ts"
-import { exactlyOnceStory } from "./story.ts"
+import { exactlyOnceStory } from "./descriptions.ts"
 import { type ExactlyOnce, type ExactlyOnceWorld, exactlyOnceWorld, newApplication } from "./world.ts"
 
 /** The application takes the place of these actions. */

@@ -1,9 +1,9 @@
 import type { Action, Model } from "../../../engine/model.ts"
 import type { PublishedConfig } from "./config.ts"
 import { controllerActions } from "./controller.ts"
+import { publishedStory } from "./descriptions.ts"
 import { becomeLeader, leaderWrite } from "./leader.ts"
 import { type Choices, choicesWithin, initialPartition, type PublishedState, publishedComponents } from "./state.ts"
-import { publishedStory } from "./story.ts"
 import { replicasAreAlike } from "./symmetry.ts"
 
 /** A published specification: the common actions, and those in which this one differs. */

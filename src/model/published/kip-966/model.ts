@@ -1,6 +1,7 @@
 import type { Model } from "../../../engine/model.ts"
 import { alterPartitionActions } from "./alter-partition.ts"
 import type { Kip966Config } from "./config.ts"
+import { kip966Story } from "./descriptions.ts"
 import { fencingActions } from "./fencing.ts"
 import { fetchActions } from "./fetching.ts"
 import { initialKip966 } from "./initial.ts"
@@ -9,7 +10,6 @@ import { reassignmentActions } from "./reassignment.ts"
 import { registrationActions } from "./registration.ts"
 import { shutdownActions } from "./shutdowns.ts"
 import { type Kip966State, kip966Components } from "./state.ts"
-import { kip966Story } from "./story.ts"
 import { writeActions } from "./writes.ts"
 
 /** The published specification of KIP-966, action by action: kafka_replication_kip_966 of Vanlightly/kafka-tlaplus. */

@@ -1,12 +1,12 @@
 import type { Model } from "../../../engine/model.ts"
 import { clientRequest } from "./clients.ts"
 import type { KraftConfig } from "./config.ts"
+import { kraftStory } from "./descriptions.ts"
 import { fetchRequestActions } from "./fetch-requests.ts"
 import { fetchResponseActions } from "./fetch-responses.ts"
 import { leadershipActions } from "./leadership.ts"
 import { restart } from "./restarts.ts"
 import { initialKraft, type KraftState, kraftComponents } from "./state.ts"
-import { kraftStory } from "./story.ts"
 import { serversAreAlike } from "./symmetry.ts"
 import { voteActions } from "./votes.ts"
 

@@ -1,10 +1,10 @@
 import type { Model } from "../../../engine/model.ts"
 import { clientActions } from "./clients.ts"
 import type { TxnConfig } from "./config.ts"
+import { txnStory } from "./descriptions.ts"
 import { logActions } from "./log.ts"
 import { requestActions } from "./requests.ts"
 import { initialTxnState, type TxnState, txnComponents } from "./state.ts"
-import { txnStory } from "./story.ts"
 
 /** The published specification of transactions, action by action: 02_AddPartitionsToTxn of Vanlightly/kafka-tlaplus. */
 export const publishedTxn = (config: TxnConfig): Model<TxnState> => ({

@@ -15,8 +15,8 @@ import {
 } from "../layer.ts"
 import { type Transactions, transactionsFrom } from "../transactions.ts"
 import type { OneLogConfig } from "./config.ts"
+import { oneLogStory } from "./descriptions.ts"
 import { logActions, type OneLogCluster, oneLog } from "./logs.ts"
-import { oneLogStory } from "./story.ts"
 
 /** What is handled at once, for each value of `prompt`. */
 const promptInOneLog: Readonly<Record<OneLogConfig["prompt"][number], readonly string[]>> = {

@@ -20,8 +20,8 @@ import { forgetEndedLeaderships } from "../resignations.ts"
 import { type Transactions, transactionsFrom } from "../transactions.ts"
 import type { ReplicatedConfig } from "./config.ts"
 import { deletedTopicActions } from "./deleted-topics.ts"
+import { storyOnReplicas } from "./descriptions.ts"
 import { originalTopics, type Replicated, replicaLogs } from "./logs.ts"
-import { storyOnReplicas } from "./story.ts"
 
 /** What is handled at once, for each value of `prompt` that transactions add. */
 export const promptInTransactions = {

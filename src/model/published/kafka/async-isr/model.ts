@@ -3,9 +3,9 @@ import { excluding } from "../replica-sets.ts"
 import { replicaIds } from "../state.ts"
 import type { AsyncIsrConfig } from "./config.ts"
 import { asyncControllerActions } from "./controller.ts"
+import { asyncIsrStory } from "./descriptions.ts"
 import { asyncLeaderActions } from "./leader.ts"
 import { type AsyncIsrState, asyncIsrComponents, followersAreAlike, initialAsyncIsr, theLeader } from "./state.ts"
-import { asyncIsrStory } from "./story.ts"
 
 /**
  * AsyncIsr: the leader sends ISR changes to the controller instead of writing them to ZooKeeper. This became KIP-497.

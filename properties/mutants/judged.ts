@@ -1,0 +1,37 @@
+import { type Model, type Property, withWholes } from "../../src/engine/index.ts"
+import { invariant } from "../../src/support/errors.ts"
+import { systems } from "../systems.ts"
+import type { WrongModel } from "./mutant.ts"
+
+/** A model, with the one property to check. */
+export interface Judged {
+  readonly system: (typeof systems)[number]
+  /** The complete configuration. */
+  readonly config: unknown
+  readonly model: Model<object>
+  readonly property: Property<object>
+}
+
+/** The model in which the property is violated, or the same with the right behaviour. */
+export function judged(
+  { property: name, system: wrongSystem, rightSystem, config, set }: WrongModel,
+  side: "wrong" | "right",
+): Judged {
+  const systemName = side === "right" ? (rightSystem ?? wrongSystem) : wrongSystem
+  const system = systems.find((each) => each.name === systemName)
+  invariant(system, `no system ${systemName}`)
+  const given = side === "right" ? config : Object.entries(set).reduce(withValue, config)
+  const parsed = system.config.parse(given)
+  const property = [...withWholes(system.properties(parsed)), ...(system.unpromised?.(parsed) ?? [])].find(
+    (each) => each.name === name,
+  )
+  invariant(property, `no property ${name}`)
+  return { system, config: parsed, model: system.model(parsed), property }
+}
+
+/** A configuration with a new value at a path like `kafka.truncation`. */
+function withValue(config: WrongModel["config"], [path, value]: [string, unknown]): WrongModel["config"] {
+  const [first = "", ...rest] = path.split(".")
+  if (rest.length === 0) return { ...config, [first]: value }
+  return { ...config, [first]: withValue((config[first] ?? {}) as WrongModel["config"], [rest.join("."), value]) }
+}

@@ -1,0 +1,45 @@
+import { expect, test } from "vitest"
+import { planned, traceOf, uncleanElection } from "../../../../test/staged-traces.ts"
+import type { PartitionView, Round } from "../recording/tape.ts"
+import { perform, type Staged } from "./perform.ts"
+
+const plan = planned(traceOf("acknowledged-records-survive", uncleanElection, { uncleanElection: "on" }))
+
+/** A cluster that does what the model expects, except after one step. */
+const performed = (step: number, change: (round: Round) => Round): Promise<Staged> =>
+  perform(
+    plan,
+    async (cue) => (cue.step === step ? change(cue.expected as Round) : (cue.expected as Round)),
+    () => undefined,
+  )
+
+const withView =
+  (values: Partial<PartitionView>) =>
+  (round: Round): Round => ({
+    ...round,
+    topics: { orders: round.topics?.orders?.map((view) => ({ ...view, ...values })) ?? [] },
+  })
+
+test("a cluster that loses the record reproduces the trace, whatever its leader epochs", async () => {
+  expect(await performed(6, withView({ epoch: 40 }))).toEqual({
+    answer: "reproduced",
+    shown: "Kafka acknowledged record 1 with acks=all, and broker 2, the leader of orders-0, does not have it",
+  })
+})
+
+test("a cluster that keeps the record, or refuses it, differs at that step", async () => {
+  expect(await performed(6, withView({ logs: { 2: [1] } }))).toMatchObject({
+    answer: "differs",
+    cue: { step: 6 },
+    deviations: [{ topic: "orders", fields: ["logs"] }],
+  })
+  expect(await performed(3, (round) => ({ ...round, answers: { orders: "NOT_ENOUGH_REPLICAS" } }))).toMatchObject({
+    answer: "differs",
+    cue: { step: 3 },
+    deviations: [{ real: { answer: "NOT_ENOUGH_REPLICAS" }, model: { answer: "NONE" } }],
+  })
+})
+
+test("a violation that nobody has seen is not reproduced", async () => {
+  expect(await performed(6, ({ topics: _, ...round }) => round)).toMatchObject({ answer: "cannot-be-staged", step: 6 })
+})

@@ -1,0 +1,52 @@
+import type { ClusterShape, Move, Round } from "../recording/tape.ts"
+
+/** One move on real servers, and the cluster that the model expects after it. */
+export interface Cue {
+  /** The step of the trace that the move stands for, counted from 1. Null for a move before or after its steps. */
+  readonly step: number | null
+  readonly move: Move
+  /** Absent where the model has no such state, as while the start state is being built. */
+  readonly expected?: StagedRound
+  /** A broker is paused within its session, or was until this move. So the cluster does not come to rest. */
+  readonly isInPause?: boolean
+  /** The move is empty, and the cue waits until a paused broker loses its session or its place in an ISR. */
+  readonly timer?: { readonly of: "session" | "lag"; readonly broker: number }
+}
+
+/** In place of the response to a write that still waits at the end of its round. */
+export const stillOpen = "OPEN"
+
+/** `late` has the responses that came in this round for open writes, by record. */
+export type StagedRound = Round & { readonly late?: { readonly [record: number]: string } }
+
+/** Describes the violation that some rounds show at their end, such as a lost record. Null if they show none. */
+export type Symptom = (rounds: readonly StagedRound[]) => string | null
+
+/** All that real servers have to do to show the violation of a trace. */
+export interface Plan {
+  readonly cluster: ClusterShape
+  readonly cues: readonly Cue[]
+  readonly symptom: Symptom
+  /** The cues again, with the races in the model decided as in some real rounds. Undefined if that loses the violation. */
+  readonly along?: (rounds: readonly Round[]) => readonly Cue[] | undefined
+  /** Where the plan departs from the trace: rules, settings and steps. */
+  readonly notes: readonly string[]
+}
+
+/** Why real servers cannot show a trace. */
+export interface Obstacle {
+  readonly answer: "cannot-be-staged"
+  /** Null if the reason concerns the whole trace. */
+  readonly step: number | null
+  readonly reason: string
+  /** The rules and settings of the trace that the real cluster would not have. */
+  readonly notes?: readonly string[]
+}
+
+export const obstacle = (step: number | null, reason: string): Obstacle => ({
+  answer: "cannot-be-staged",
+  step,
+  reason,
+})
+
+export const isObstacle = (found: object): found is Obstacle => "reason" in found

@@ -1,0 +1,59 @@
+import { systems } from "../../../../properties/systems.ts"
+import { ruleChoices } from "../../../formats/spec/choices.ts"
+import { profileIn } from "../../../formats/spec/configuration.ts"
+import { type Profile, profileFor, readProfiles } from "../../../formats/spec/profiles.ts"
+import { releaseNamed } from "../../../formats/spec/release-names.ts"
+import { valuesOf } from "../../../formats/trace/baseline.ts"
+import type { Trace } from "../../../formats/trace/read.ts"
+import { newestBaseline } from "../../../formats/trace/trace.ts"
+import { checkRelease, releaseOf } from "../../../real-servers/releases.ts"
+import { invariant } from "../../../support/errors.ts"
+import { packageRoot } from "../../../support/package-root.ts"
+import { type Departure, departuresIn, modeOf } from "./setting.ts"
+
+/** The profile that has the rules of a release. */
+export function profileOfRelease({ system }: Trace, release: string): Profile {
+  const named = profileFor(packageRoot, release, system, systems)
+  invariant(typeof named !== "string", `${release} can run, and has no profile`)
+  return named.profile
+}
+
+/** The release that reproduces a trace: the one that the user wants, or that of the trace's profile, or else the nearest one. */
+export function releaseFor(trace: Trace, wanted: string | undefined): string {
+  const mode = modeOf(trace)
+  if (wanted !== undefined) {
+    const { product = "kafka", version: number = wanted } = releaseNamed(wanted) ?? {}
+    const version = product === "kafka" ? number : wanted
+    const release = releaseOf(/^\d+\.\d+$/.test(version) ? `${version}.0` : "", mode) ?? `kafka-${version}`
+    checkRelease(release, mode)
+    return release
+  }
+  const runnable = readProfiles(packageRoot, systems, trace.system).flatMap(({ name, version }) => {
+    const release = releaseOf(version, mode)
+    return release === undefined ? [] : [{ name, release, isPatch: name.endsWith(version) }]
+  })
+  // A patch release with a profile of its own runs only if it fits better than all others.
+  runnable.sort((a, b) => Number(b.isPatch) - Number(a.isPatch))
+  const own = runnable.find(({ name }) => name === profileIn(trace.system, trace.config))
+  return (
+    own?.release ??
+    nearest(
+      trace,
+      runnable.map(({ release }) => release),
+    )
+  )
+}
+
+/** The newest release that lacks the fewest rules of a trace. Defaults count less, also those of the time when it was written. */
+function nearest(trace: Trace, releases: readonly string[]): string {
+  const defaults = new Map(ruleChoices(trace.system).map(({ id, values }) => [id, values[0]]))
+  const former = valuesOf(newestBaseline, trace.system.name)
+  const isChosen = ({ id, inTrace }: Departure): boolean => inTrace !== defaults.get(id) && inTrace !== former[id]
+  const [best] = releases
+    .toReversed()
+    .map((release) => ({ release, lacked: departuresIn(trace, release) }))
+    .map(({ release, lacked }) => ({ release, all: lacked.length, chosen: lacked.filter(isChosen).length }))
+    .toSorted((a, b) => a.chosen - b.chosen || a.all - b.all)
+  invariant(best, "no release can run")
+  return best.release
+}

@@ -1,0 +1,138 @@
+import { brokerProcess } from "../../model/broker/names.ts"
+import { append, newestVersion } from "../../model/kraft/metadata-log.ts"
+import { controllerProcess } from "../../model/kraft/names.ts"
+import type { Metadata } from "../../model/kraft/state.ts"
+import { arriving } from "../../model/network/channels.ts"
+import type { OpenCluster } from "../../model/served/cluster.ts"
+import { layered } from "../../model/tables.ts"
+import { type Outcome, runRounds } from "./rounds.ts"
+import { attempt, type Steps } from "./steps.ts"
+
+/** The steps between the active controller and a broker, in the order of the model's schedule. */
+const brokerSteps = [
+  "RegisterBroker",
+  "LearnRegistration",
+  "ReadMetadata",
+  "SendHeartbeat",
+  "AssignReplicasToDirs",
+  "StopWithoutController",
+  "HandleAlterPartition",
+  "HandleAlterPartitionResponse",
+] as const
+
+const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "StandForElection"] as const
+
+/** Some older rules look at each version that a broker has missed. */
+const versionsKept = 50
+
+/** Takes the steps among the controllers, and those between the active one and the brokers. */
+export class Control {
+  readonly #open: OpenCluster
+  readonly #brokerSteps: readonly ((typeof brokerSteps)[number] | "ExpireLostSession")[]
+  readonly #afterStep: () => void
+  #mayElect = true
+
+  /** `afterStep` hears of each step that may have begun or ended a leadership. */
+  constructor(open: OpenCluster, fencesAtOnce: boolean, afterStep: () => void) {
+    this.#open = open
+    this.#brokerSteps = fencesAtOnce ? ["ExpireLostSession", ...brokerSteps] : brokerSteps
+    this.#afterStep = afterStep
+    this.#seal()
+  }
+
+  /** Whether a leader's request for another ISR can arrive. */
+  get hasRequests(): boolean {
+    const { state, kraft } = this.#open
+    return (
+      kraft.isActive(state) &&
+      kraft.kafka.brokers.some((broker) =>
+        arriving(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess),
+      )
+    )
+  }
+
+  /** Only a fault or its repair can start an election. */
+  noteFault(): void {
+    this.#mayElect = true
+  }
+
+  take<Name extends keyof Steps>(name: Name, choice: Steps[Name]): boolean {
+    if (!attempt(this.#open, name, choice)) return false
+    this.#seal()
+    this.#afterStep()
+    return true
+  }
+
+  /** The active controller appends a decision. Returns whether the quorum has committed it. */
+  commit(decision: Metadata): boolean {
+    const { state } = this.#open
+    const offset = append(state, decision)
+    this.#seal()
+    runRounds(
+      () => this.#quorumRound(),
+      () => state,
+    )
+    return state.metadataLog.committed >= offset
+  }
+
+  settle(): Outcome {
+    const { state, kraft } = this.#open
+    this.#forgetUnreadVersions()
+    return runRounds(
+      () => this.#quorumRound() || this.#brokerRound(),
+      () => state,
+      kraft.kafka.partitions.length,
+    )
+  }
+
+  #brokerRound(): boolean {
+    const { brokers, partitions } = this.#open.kraft.kafka
+    let hasMoved = false
+    // A broker can have a request for each partition, and one commit then serves them all.
+    for (const name of this.#brokerSteps)
+      for (const broker of brokers)
+        for (let left = partitions.length; left >= 0 && this.take(name, { broker, upTo: "newest" }); left -= 1)
+          hasMoved = true
+    return hasMoved
+  }
+
+  /** Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader. */
+  #quorumRound(): boolean {
+    const { voters, state } = this.#open
+    if (!this.#mayElect && state.metadataLog.committed === newestVersion(state).offset) return false
+    let hasMoved = false
+    const take = <Name extends keyof Steps>(name: Name, choice: Steps[Name]): void => {
+      if (!attempt(this.#open, name, choice)) return
+      this.#seal()
+      hasMoved = true
+    }
+    for (const voter of voters)
+      take(voters.length === 1 ? "CommitAlone" : "FetchMetadataLog", { voter, upTo: "newest" })
+    if (!this.#mayElect) return hasMoved
+    for (const name of electionSteps) for (const voter of voters) take(name, { voter })
+    for (const name of ["RequestVote", "AnnounceLeader"] as const)
+      for (const from of voters) for (const to of voters) if (to !== from) take(name, { from, to })
+    this.#mayElect = hasMoved
+    return hasMoved
+  }
+
+  /** Makes a new version cheap to change and to read: `current` would copy one that is not frozen. */
+  #seal(): void {
+    const version = this.#open.state.metadataLog.versions.at(-1)
+    if (version === undefined || Object.isFrozen(version)) return
+    const { topics, partitions, ...rest } = version.metadata
+    version.metadata = Object.freeze({ ...rest, topics: layered(topics), partitions: layered(partitions) })
+    Object.freeze(version)
+  }
+
+  /** A broker that is cut off will read all that it has missed as one change, so the versions in between can go. */
+  #forgetUnreadVersions(): void {
+    const { metadataLog, followers, quorum } = this.#open.state
+    if (metadataLog.versions.length <= 2 * versionsKept) return
+    const positions = Object.values(followers).map(({ position }) => position)
+    for (const log of [metadataLog.versions, ...Object.values(quorum).map((voter) => voter.log)]) {
+      const recent = Math.min(metadataLog.committed, log.at(-1)?.offset ?? 0) - versionsKept
+      log.splice(0, log.length, ...log.filter(({ offset }) => offset > recent || positions.includes(offset)))
+    }
+  }
+}

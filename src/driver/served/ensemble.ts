@@ -1,0 +1,137 @@
+import type { Action } from "../../engine/model.ts"
+import { stepsOf } from "../../engine/walk.ts"
+import { linkName } from "../../model/network/state.ts"
+import { commit } from "../../model/zookeeper/atomic/broadcast.ts"
+import { electLeader, followerJoins, followerLeaves, leaderStepsDown } from "../../model/zookeeper/atomic/election.ts"
+import { nextZxid } from "../../model/zookeeper/atomic/next-zxid.ts"
+import { applyCommitted } from "../../model/zookeeper/atomic/requests.ts"
+import { serveConnect } from "../../model/zookeeper/atomic/serve-connect.ts"
+import { soundBehaviour as behaviour } from "../../model/zookeeper/behaviour/index.ts"
+import { ephemeralsOf } from "../../model/zookeeper/data/tree.ts"
+import type { Zxid } from "../../model/zookeeper/data/zxid.ts"
+import { type Ensemble, serverIds } from "../../model/zookeeper/ensemble.ts"
+import { leaderFor, leaderServer } from "../../model/zookeeper/leaders.ts"
+import type { ZkMessage } from "../../model/zookeeper/messages.ts"
+import { addVisitor, channelTo, openState, takeSnapshots, type Visitor } from "../../model/zookeeper/served/state.ts"
+import { type OpenWrite, prepareWrites, type WriteOutcome } from "../../model/zookeeper/served/writes.ts"
+import { serverOf } from "../../model/zookeeper/servers.ts"
+import {
+  type Path,
+  type SessionId,
+  serverProcess,
+  type Tree,
+  type Txn,
+  type ZooKeeperDraft,
+  type ZooKeeperState,
+} from "../../model/zookeeper/state.ts"
+import { invariant } from "../../support/errors.ts"
+import { runRounds } from "./rounds.ts"
+
+/** Whether there is room for a transaction. If so, it is committed. */
+export type Admission = (before: Tree, txn: Txn) => boolean
+
+/** Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is at rest. */
+export class EnsembleDriver {
+  readonly ids: readonly number[]
+  readonly state: ZooKeeperDraft
+  readonly #steps: readonly Action<ZooKeeperState>[]
+  readonly #admits: Admission
+  #tree: Tree
+
+  constructor(servers: number, admits: Admission) {
+    const ensemble: Ensemble = { servers, clients: [], behaviour }
+    this.ids = serverIds(servers)
+    this.state = openState(ensemble)
+    this.#steps = [applyCommitted, followerLeaves, leaderStepsDown, followerJoins, electLeader].map((of) =>
+      of(ensemble),
+    )
+    this.#admits = admits
+    this.#tree = this.server(1).tree
+  }
+
+  /** The leader that has a quorum. */
+  get leader(): number | null {
+    return leaderServer(this.state)
+  }
+
+  /** The tree of the latest leader. */
+  get tree(): Tree {
+    return this.#tree
+  }
+
+  server(id: number): ZooKeeperDraft["servers"][number] {
+    return serverOf(this.state, id)
+  }
+
+  /** Undefined once the server has closed the connection. */
+  connectionOf({ name, server }: Visitor): ZooKeeperDraft["servers"][number]["connections"][string] | undefined {
+    return this.server(server).connections[name]
+  }
+
+  /** Opens or resumes a session. A server that has no leader, or is behind the client, does not respond. */
+  connect(visitor: Visitor, session: SessionId | null, lastZxidSeen: Zxid): ZkMessage | undefined {
+    const { name, server } = visitor
+    addVisitor(this.state, visitor)
+    if (leaderFor(this.state, server) === null) return undefined
+    serveConnect(this.state, behaviour, server, name, { kind: "ConnectRequest", session, lastZxidSeen, watches: [] })
+    this.settle()
+    return this.state.zkChannels[channelTo(visitor)]?.shift()
+  }
+
+  /** Commits all writes or none. Only the leader itself writes without a session. */
+  write(session: SessionId | null, writes: readonly OpenWrite[], time: number): WriteOutcome {
+    const { txn, ...outcome } = prepareWrites(this.tree, writes, { session, zxid: this.#nextZxid(), time })
+    return this.#commit(txn) ? outcome : { written: [], error: "QuotaExceeded" }
+  }
+
+  /** The connections of the session are closed, except that of a client that waits for the response. */
+  endSession(session: SessionId, requester?: Visitor): void {
+    const deletes = ephemeralsOf(this.tree, session).map(deletion)
+    const { txn } = prepareWrites(this.tree, deletes, { session, zxid: this.#nextZxid(), time: 0 })
+    this.#commit({ ...txn, session: { id: session, opened: null } }, requester)
+  }
+
+  setLink(one: number, other: number, carries: boolean): void {
+    this.state.links[linkName(serverProcess(one), serverProcess(other))] = carries
+    this.state.links[linkName(serverProcess(other), serverProcess(one))] = carries
+  }
+
+  /** Takes the steps of the protocol until none is left. */
+  settle(): void {
+    const { state } = this
+    const step = (action: Action<ZooKeeperState>): boolean => {
+      const found = [...stepsOf(action, state)].find(({ choice }) => action.guard(state, choice))
+      if (found) action.effect(state, found.choice)
+      return found !== undefined
+    }
+    runRounds(
+      () => this.#steps.some(step),
+      () => Object.values(state.servers).map(({ role, lastProcessed }) => [role, lastProcessed]),
+    )
+    const { leader } = this
+    if (leader === null) return
+    takeSnapshots(state, leader)
+    this.#tree = this.server(leader).tree
+  }
+
+  #writer(): number {
+    const { leader } = this
+    invariant(leader !== null, "a server without a quorum has kept a client")
+    return leader
+  }
+
+  #nextZxid(): Zxid {
+    return nextZxid(this.server(this.#writer()))
+  }
+
+  #commit(txn: Txn, requester?: Visitor): boolean {
+    if (!this.#admits(this.tree, txn)) return false
+    const leader = this.#writer()
+    const isCommitted = commit(this.state, behaviour, requester?.server ?? leader, leader, txn, requester?.name)
+    invariant(isCommitted, "a leader at rest has no quorum")
+    this.settle()
+    return true
+  }
+}
+
+export const deletion = (path: Path): OpenWrite => ({ op: "delete", path, version: -1 })

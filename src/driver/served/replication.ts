@@ -1,0 +1,106 @@
+import { dropFetches } from "../../model/broker/actions/brokers/lifecycle.ts"
+import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import { isUp } from "../../model/broker/liveness.ts"
+import type { FetchMessage } from "../../model/broker/messages.ts"
+import { brokerProcess, replicaName } from "../../model/broker/names.ts"
+import { postponesTruncation } from "../../model/broker/replica/fetch-result.variants.ts"
+import { memoizeOne } from "../../model/memoized.ts"
+import { type LinkName, linkName } from "../../model/network/state.ts"
+import type { OpenCluster } from "../../model/served/cluster.ts"
+import { type Outcome, runRounds } from "./rounds.ts"
+import { attempt } from "./steps.ts"
+
+const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as const)
+
+/** Takes the steps between leaders and followers, for one partition at a time. */
+export class Replication {
+  /** The brokers whose fetches do not arrive, and those at which none arrives. */
+  readonly held = { follower: new Set<BrokerId>(), leader: new Set<BrokerId>() }
+  /** The members of each ISR that are behind a leader, and cannot catch up now. */
+  readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
+  readonly #open: OpenCluster
+  readonly #links: readonly { readonly from: BrokerId; readonly to: BrokerId; readonly link: LinkName }[]
+  readonly #running = new Set<BrokerId>()
+
+  constructor(open: OpenCluster) {
+    const { brokers } = open.kraft.kafka
+    this.#open = open
+    this.#links = brokers.flatMap((from) =>
+      brokers
+        .filter((to) => to !== from)
+        .map((to) => ({ from, to, link: linkName(brokerProcess(from), brokerProcess(to)) })),
+    )
+  }
+
+  /** Carries over to the channels of each partition what a step of a broker has sent or dropped. */
+  followBrokers(): void {
+    const { state, kraft, fetches } = this.#open
+    for (const { link } of this.#links)
+      for (const message of state.fetchChannels[link]?.splice(0) ?? [])
+        fetches.get(message.partition)?.[link]?.push(message)
+    for (const broker of kraft.kafka.brokers)
+      if (isUp(state, broker)) this.#running.add(broker)
+      else if (this.#running.delete(broker))
+        for (const channels of fetches.values()) dropFetches(kraft.kafka, channels, broker)
+  }
+
+  /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
+  settle(partition: PartitionName, isDisturbed: boolean): Outcome {
+    const { state, kraft, fetches } = this.#open
+    const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])
+    const longest = replicas.reduce((most, one) => Math.max(most, one ? one.log.length - one.logStart : 0), 0)
+    const common = state.fetchChannels
+    state.fetchChannels = fetches.get(partition) ?? common
+    try {
+      return runRounds(
+        () => this.#deliver(partition) || (isDisturbed && this.#retry(partition)),
+        () => [replicas, state.fetchChannels],
+        2 * longest * replicas.length,
+      )
+    } finally {
+      state.fetchChannels = common
+      this.#noteLag(partition)
+    }
+  }
+
+  #noteLag(partition: PartitionName): void {
+    const { state, kraft } = this.#open
+    const lagging: ReplicaPair[] = []
+    for (const leader of kraft.kafka.brokers) {
+      const replica = state.replicas[replicaName(leader, partition)]
+      for (const follower of replica?.leadership?.isr ?? [])
+        if (follower !== leader && replica?.leadership?.followers[follower] !== replica?.log.length)
+          lagging.push({ leader, follower, partition })
+    }
+    if (lagging.length > 0) this.lagging.set(partition, lagging)
+    else this.lagging.delete(partition)
+  }
+
+  #deliver(partition: PartitionName): boolean {
+    let hasMoved = false
+    for (const { from, to, link } of this.#links) {
+      const channel = this.#open.state.fetchChannels[link] ?? []
+      // A step removes its message, which moves only the later ones.
+      for (let at = channel.length - 1; at >= 0; at -= 1) {
+        const message = channel[at] as FetchMessage
+        const pair =
+          "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
+        if (this.held.follower.has(pair.follower) || this.held.leader.has(pair.leader)) continue
+        if (attempt(this.#open, handlerOf(message.kind), pair)) hasMoved = true
+      }
+    }
+    return hasMoved
+  }
+
+  #retry(partition: PartitionName): boolean {
+    const open = this.#open
+    const { brokers, behaviour } = open.kraft.kafka
+    return brokers.some(
+      (broker) =>
+        (postponesTruncation(behaviour) && attempt(open, "TruncateDiverged", { follower: broker, partition })) ||
+        attempt(open, "RetryFetch", { follower: broker, partition }) ||
+        attempt(open, "RetryAlterPartition", { broker, partition }),
+    )
+  }
+}

@@ -1,0 +1,54 @@
+import fc from "fast-check"
+import { expect, test } from "vitest"
+import { type Events, openRun, randomEvents } from "../../../test/open-run.ts"
+import { isThorough } from "../../../test/thorough.ts"
+import { ruleChoices } from "../../formats/spec/choices.ts"
+import type { OpenRules } from "../../model/served/cluster.ts"
+import { systemCalled } from "../release.ts"
+import { openRulesOf, servedSystems, withoutEffect } from "./rules.ts"
+
+const choices = servedSystems.flatMap((name) => ruleChoices(systemCalled(name)))
+const served = choices.filter(({ id }) => !withoutEffect.has(id))
+const rulesWith = (...set: [string, string][]) => openRulesOf(undefined, new Map(set), []).rules
+
+async function played(rules: OpenRules, events: Events, controllers?: number) {
+  const run = openRun(rules, controllers)
+  for (const [event, id] of events) await run.play(event, id)
+  return run
+}
+
+test("each choice is listed: in served-choices.txt if a served cluster runs its rule, or else in `withoutEffect`", async () => {
+  expect([...withoutEffect].filter((key) => !choices.some(({ id }) => id === key))).toEqual([])
+  await expect([...new Set(served.map(({ id }) => `${id}\n`))].sort().join("")).toMatchFileSnapshot(
+    "served-choices.txt",
+  )
+})
+
+test("the choices without an effect change no run", async () => {
+  const [usual, other] = [rulesWith(), structuredClone(rulesWith())]
+  const parts: Record<string, unknown> = { ...other.cluster, group: other.group, compaction: other.cleaner }
+  for (const { id, path, values } of choices)
+    if (withoutEffect.has(id)) Object.assign(parts[`${path[0]}`] as object, { [`${path[1]}`]: values.at(-1) })
+  const outcome = async (rules: OpenRules, events: Events) => {
+    const { seen, open, driver } = await played(rules, events)
+    return [seen, open.state.replicas, driver.quorum]
+  }
+  for (const events of fc.sample(randomEvents, { seed: 1, numRuns: isThorough ? 40 : 1 }))
+    expect(await outcome(other, events)).toEqual(await outcome(usual, events))
+})
+
+test("a rule under which a leader retries forever can be served", async () => {
+  const { seen } = await played(rulesWith(["kafka.ineligibleReplicas", "accepted"]), [
+    ["cutOff", 3],
+    ["write", 1],
+  ])
+  expect([seen.isRetrying, seen.writes.size]).toEqual([true, 1])
+})
+
+test.runIf(isThorough)("no older or wrong rule of the brokers or controllers reaches a bound", async () => {
+  const all = served.filter(({ id }) => !/^(group|compaction)\.|^kafka\.(autoCreateTopics|uncleanElection)$/.test(id))
+  for (const [seed, { id, values }] of all.entries())
+    for (const value of values.slice(1).filter((one) => one !== "evenAlone"))
+      for (const events of fc.sample(randomEvents, { seed, numRuns: 1 }))
+        await expect(played(rulesWith([id, value]), events), `${id}=${value}`).resolves.toBeDefined()
+})

@@ -1,0 +1,64 @@
+import type { Action } from "../../engine/model.ts"
+import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import type { VoterId } from "../../model/kraft/quorum/voters.ts"
+import type { OpenCluster, OpenState } from "../../model/served/cluster.ts"
+import type { Place } from "../../model/transactions/coordinator/writes.ts"
+import type { CallName } from "../../model/transactions/state.ts"
+import { invariant } from "../../support/errors.ts"
+
+type OfBroker = { readonly broker: BrokerId }
+type OfPartition = { readonly partition: PartitionName }
+type OfVoter = { readonly voter: VoterId }
+type OfCall = { readonly call: CallName }
+type Newest = { readonly upTo: "newest" }
+type FollowerRequest = "Fetch" | "ListOffsets" | "OffsetsForLeaderEpoch"
+
+/** The actions that a fault or a timer starts, each with its choice. */
+export type Events = Record<"CrashBroker" | "ShutDownBroker" | "RestartBroker" | "RestartBrokerWithoutDisk", OfBroker> &
+  Record<"ExpireSession" | "ExpireLostSession", OfBroker> &
+  Record<"CrashController" | "RestartController", OfVoter> &
+  Record<"ShrinkIsr" | "ShrinkIsrOfSlowFollower", ReplicaPair> &
+  Record<"ElectPeriodically", OfPartition>
+
+type QuorumSteps = Record<"StandForElection" | "ResignWithoutMajority" | "LeaveEpoch" | "CommitAlone", OfVoter> &
+  Record<"RequestVote" | "AnnounceLeader", { readonly from: VoterId; readonly to: VoterId }> &
+  Record<"FetchMetadataLog", OfVoter & Newest>
+
+type ControlSteps = Record<
+  "RegisterBroker" | "LearnRegistration" | "SendHeartbeat" | "AssignReplicasToDirs",
+  OfBroker
+> &
+  Record<"StopWithoutController" | "HandleAlterPartition" | "HandleAlterPartitionResponse", OfBroker> &
+  Record<"ReadMetadata", OfBroker & Newest>
+
+type ReplicationSteps = Record<`Handle${FollowerRequest}${"" | "Response"}`, ReplicaPair> &
+  Record<"TruncateDiverged" | "RetryFetch", Omit<ReplicaPair, "leader">> &
+  Record<"RetryAlterPartition", OfBroker & OfPartition> &
+  Record<"CheckpointHighWatermarks", OfBroker>
+
+type TransactionSteps = Record<"HandleInitProducerId" | "HandleAddPartitions" | "HandleEndTxn", OfCall & OfBroker> &
+  Record<"ReceiveRecord" | "VerifyPartition" | "AppendMarker", OfCall & OfBroker> &
+  Record<"AppendVerifiedRecord" | "AcknowledgeAppend" | "SkipUnknownPartition", OfCall> &
+  Record<"ApplyTransactionState" | "CompleteTransaction" | "TimeOutTransaction", Place> &
+  Record<"LoadCoordinator", OfBroker>
+
+/** All actions that an open cluster takes. */
+export type Steps = Events & QuorumSteps & ControlSteps & ReplicationSteps & TransactionSteps
+
+function actionOf({ actions }: OpenCluster, name: keyof Steps): Action<OpenState> {
+  const action = actions.get(name)
+  if (action === undefined) invariant(false, `the model has no action ${name}`)
+  return action
+}
+
+export const isPossible = <Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean =>
+  actionOf(open, name).guard(open.state, choice)
+
+/** Takes a step in place, if it is possible. */
+export function attempt<Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean {
+  const action = actionOf(open, name)
+  if (!action.guard(open.state, choice)) return false
+  action.effect(open.state, choice)
+  return true
+}

@@ -1,0 +1,127 @@
+import type { Kafka } from "../../model/broker/config.ts"
+import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
+import { isServing, isUp } from "../../model/broker/liveness.ts"
+import type { ConsumerResult } from "../../model/broker/messages.ts"
+import { brokerProcess, replicaName } from "../../model/broker/names.ts"
+import { readRecord } from "../../model/broker/replica/serve-consumer.ts"
+import type { Replica } from "../../model/broker/replica/state.ts"
+import { reachesController } from "../../model/kraft/brokers/reaches-controller.ts"
+import type { Kraft } from "../../model/kraft/kraft.ts"
+import { newestVersion } from "../../model/kraft/metadata-log.ts"
+import { lastOf, type Voter, type VoterId, voterIn } from "../../model/kraft/quorum/voters.ts"
+import type { Metadata } from "../../model/kraft/state.ts"
+import { connected } from "../../model/network/channels.ts"
+import { type OpenCluster, outsideClient } from "../../model/served/cluster.ts"
+import type { Coordinator } from "../../model/transactions/state.ts"
+import { type Events, isPossible } from "./steps.ts"
+
+/** The metadata log and its readers. Each offset is one past the last batch, as in DescribeQuorum. */
+export interface QuorumView {
+  /** The active controller. */
+  readonly leader: VoterId | null
+  readonly epoch: number
+  readonly highWatermark: number
+  readonly voters: readonly (Pick<Voter, "isUp" | "role"> & { readonly id: VoterId; readonly logEnd: number })[]
+  readonly observers: readonly { readonly id: BrokerId; readonly logEnd: number }[]
+}
+
+/** All that a server can read of an open cluster. Nothing here changes it. */
+export class ClusterView {
+  /** The configuration, which the model's decisions take as an argument. */
+  readonly kraft: Kraft
+  readonly brokers: readonly BrokerId[]
+  readonly controllers: readonly VoterId[]
+  readonly #open: OpenCluster
+
+  constructor(open: OpenCluster) {
+    this.#open = open
+    this.kraft = open.kraft
+    this.brokers = open.kraft.kafka.brokers
+    this.controllers = open.voters
+  }
+
+  /** What the active controller knows, or the last one knew. */
+  get metadata(): Metadata {
+    return newestVersion(this.#open.state).metadata
+  }
+
+  /** What a broker has read of it. */
+  metadataAt(broker: BrokerId): Metadata {
+    const { metadataLog, followers } = this.#open.state
+    const position = followers[broker]?.position
+    return metadataLog.versions.find(({ offset }) => offset === position)?.metadata ?? this.metadata
+  }
+
+  get nextTopicId(): number {
+    return this.#open.state.counters.topicIds + 1
+  }
+
+  get quorum(): QuorumView {
+    const { state } = this.#open
+    const { isActive, voter = null, epoch } = state.controller
+    return {
+      leader: isActive ? voter : null,
+      epoch,
+      highWatermark: state.metadataLog.committed + 1,
+      voters: this.controllers.map((id) => {
+        const { isUp, role } = voterIn(state, id)
+        return { id, isUp, role, logEnd: lastOf(state, id).offset + 1 }
+      }),
+      observers: this.brokers.flatMap((id) => {
+        const position = state.followers[id]?.position ?? null
+        return position === null ? [] : { id, logEnd: position + 1 }
+      }),
+    }
+  }
+
+  replica(broker: BrokerId, partition: PartitionName): Replica | null {
+    return this.#open.state.replicas[replicaName(broker, partition)] ?? null
+  }
+
+  /** A consumer's fetch of one record. `kafka` carries its isolation level. */
+  read(kafka: Kafka, broker: BrokerId, fetch: Parameters<typeof readRecord>[3]): ConsumerResult {
+    return readRecord(kafka, this.#open.state, broker, fetch)
+  }
+
+  transactionCoordinator(broker: BrokerId): Coordinator | null {
+    return this.#open.state.coordinators[broker] ?? null
+  }
+
+  isUp(broker: BrokerId): boolean {
+    return isUp(this.#open.state, broker)
+  }
+
+  isServing(broker: BrokerId): boolean {
+    return isServing(this.#open.state, broker)
+  }
+
+  /** Whether clients can connect. */
+  isReachable(broker: BrokerId): boolean {
+    return this.isServing(broker) && connected(this.#open.state.links, outsideClient, brokerProcess(broker))
+  }
+
+  reachesController(broker: BrokerId): boolean {
+    return reachesController(this.kraft, this.#open.state, broker)
+  }
+
+  /** A value that stays the same until the process of the broker stops or starts. */
+  lifeOf(broker: BrokerId): unknown {
+    return this.#open.state.brokers[broker]
+  }
+
+  canHappen<Name extends keyof Events>(name: Name, choice: Events[Name]): boolean {
+    return isPossible(this.#open, name, choice as never)
+  }
+
+  /** The numbers of the batches that a log or a message still names. */
+  liveBatches(): ReadonlySet<number | undefined> {
+    const { replicas, calls } = this.#open.state
+    const named = new Set<number | undefined>()
+    for (const { log, logStart } of Object.values(replicas).filter((one) => one !== null))
+      for (let at = log.length - 1; at >= logStart; at -= 1 + (log[at]?.offsetDelta ?? 0)) named.add(log[at]?.value)
+    for (const call of Object.values(calls)) if (call?.request.kind === "Produce") named.add(call.request.written.value)
+    for (const one of [...this.#open.fetches.values()].flatMap((channels) => Object.values(channels).flat()))
+      if ("result" in one && "entry" in one.result) named.add(one.result.entry?.value)
+    return named
+  }
+}

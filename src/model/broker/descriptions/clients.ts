@@ -1,0 +1,74 @@
+import type { Happening } from "../../../engine/index.ts"
+import { processText } from "../../network/descriptions.ts"
+import { brokersText, those } from "../../story-parts.ts"
+import type { Client, DataPlane, PartitionName } from "../state.ts"
+import { recordText } from "./records.ts"
+
+/** What clients have read and learned of a partition. Metadata is minor, except for the client that the property is about. */
+export function clientNews(
+  before: DataPlane,
+  after: DataPlane,
+  partition: PartitionName,
+  { told, source }: { readonly told: string | undefined; readonly source: unknown },
+): readonly Happening[] {
+  return Object.entries(after.clients).flatMap(([name, is]) => {
+    const [who, was] = [processText(name), before.clients[name] ?? is]
+    const learned = metadataNews(was, is, partition, source === undefined ? "" : ` from broker ${source}`)
+    return [
+      ...[...readNews(before, after, `${name}/${partition}`), ...ownNews(was, is, partition)].map((does) => ({
+        who,
+        does,
+      })),
+      ...learned.map((does): Happening => ({ who, does, ...(name !== told && { isMinor: true }) })),
+    ]
+  })
+}
+
+/** The records that were acknowledged. That their leader commits them goes without saying. */
+export function acknowledgements(before: DataPlane, after: DataPlane, partition: PartitionName): readonly Happening[] {
+  const added = (kind: "acknowledged" | "acknowledgedByLeader"): readonly string[] =>
+    (after.history[kind]?.[partition] ?? []).slice(before.history[kind]?.[partition]?.length ?? 0).map(recordText)
+  const commits = (record: string): string[] => Object.keys(after.brokers).map((id) => `broker ${id} commits ${record}`)
+  return [
+    ...added("acknowledged").map((who) => ({ who, does: "is acknowledged", implies: commits(who) })),
+    ...added("acknowledgedByLeader").map((who) => ({ who, does: "is acknowledged with acks=1" })),
+  ]
+}
+
+function readNews({ history: was }: DataPlane, { history: is }: DataPlane, key: string): readonly string[] {
+  const [record, end] = [is.lastRead[key], is.latestOffsets[key]?.offset]
+  return [
+    ...(record && record !== was.lastRead[key] ? [`reads ${recordText(record)} at offset ${record.offset}`] : []),
+    ...those([end !== was.latestOffsets[key]?.offset, `learns that the log ends at offset ${end}`]),
+  ]
+}
+
+function ownNews(was: Client, is: Client, partition: PartitionName): readonly string[] {
+  const [from = 0, to = from] = [was.positions[partition], is.positions[partition]]
+  const hasJumped = to !== from && (to !== from + 1 || is.lastEpochs[partition] === undefined)
+  const preferred = is.preferred[partition]
+  return those(
+    [hasJumped, `moves its position to offset ${to}`],
+    [
+      preferred !== undefined && preferred !== was.preferred[partition],
+      `is redirected to broker ${preferred} for reading`,
+    ],
+    [is.numbering.epoch > was.numbering.epoch, `restarts its sequence numbers in producer epoch ${is.numbering.epoch}`],
+    [is.failure?.partition === partition && is.failure.error !== was.failure?.error, `fails with ${is.failure?.error}`],
+  )
+}
+
+function metadataNews(
+  { metadata: old }: Client,
+  { metadata: now }: Client,
+  partition: PartitionName,
+  from: string,
+): readonly string[] {
+  const [was, is] = [old?.partitions[partition], now?.partitions[partition]]
+  const isNew = was?.leader !== is?.leader || was?.leaderEpoch !== is?.leaderEpoch
+  const leader = is?.leader == null ? "there is no leader" : `broker ${is.leader} leads in epoch ${is.leaderEpoch}`
+  return those(
+    [isNew, `learns${from} that ${leader}`],
+    [now && now.brokers.join() !== old?.brokers.join(), `knows of ${brokersText(now?.brokers ?? [])}`],
+  )
+}

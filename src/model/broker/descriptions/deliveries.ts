@@ -1,0 +1,84 @@
+import type { Happening, Step } from "../../../engine/index.ts"
+import { processText, received } from "../../network/descriptions.ts"
+import { type Channels, ends } from "../../network/state.ts"
+import { filled } from "../../story-parts.ts"
+import type { ClientMessage, ControllerMessage, FetchMessage } from "../messages.ts"
+import { asController, type IsTold, messageName } from "./messages.ts"
+
+const [broker, client, controller] = ["broker {broker}", "client {client}", "controller {controller}"]
+const [leader, follower] = ["broker {leader}", "broker {follower}"]
+
+/** Of steps that handle a message: who receives it, what it is, and who has sent it. */
+const messages: Readonly<Record<string, readonly [to: string, message: string, from: string]>> = {
+  HandleLeaderAndIsr: [broker, "LeaderAndIsr", controller],
+  HandleUpdateMetadata: [broker, "UpdateMetadata", controller],
+  HandleStopReplica: [broker, "StopReplica", controller],
+  HandleStopReplicaResponse: [controller, "the StopReplica response", broker],
+  HandleAlterPartition: [controller, "AlterPartition", broker],
+  HandleAlterPartitionResponse: [broker, "the AlterPartition response", controller],
+  HandleControlledShutdown: [controller, "ControlledShutdown", broker],
+  HandleControlledShutdownResponse: [broker, "the ControlledShutdown response", controller],
+  FailIsrWrite: [controller, "AlterPartition", broker],
+  FailToCreateLog: [broker, "LeaderAndIsr", controller],
+  ReadMetadata: [broker, "metadata", controller],
+  LoadSnapshot: [broker, "a snapshot", controller],
+  HandleFetch: [leader, "a fetch", follower],
+  HandleFetchResponse: [follower, "the fetch response", leader],
+  HandleOffsetsForLeaderEpoch: [leader, "OffsetsForLeaderEpoch", follower],
+  HandleOffsetsForLeaderEpochResponse: [follower, "the OffsetsForLeaderEpoch response", leader],
+  HandleListOffsets: [leader, "ListOffsets", follower],
+  HandleListOffsetsResponse: [follower, "the ListOffsets response", leader],
+  HandleProduce: [broker, "a record", client],
+  HandleProduceResponse: [client, "the produce response", broker],
+  HandleConsumerFetch: [broker, "a fetch", client],
+  HandleConsumerFetchResponse: [client, "the fetch response", broker],
+  HandleConsumerListOffsets: [broker, "ListOffsets", client],
+  HandleConsumerListOffsetsResponse: [client, "the ListOffsets response", broker],
+  HandleConsumerOffsetsForLeaderEpoch: [broker, "OffsetsForLeaderEpoch", client],
+  HandleConsumerOffsetsForLeaderEpochResponse: [client, "the OffsetsForLeaderEpoch response", broker],
+  HandleMetadata: [broker, "a metadata request", client],
+  HandleMetadataResponse: [client, "metadata", broker],
+}
+
+/** What a step did that handled a message. Without ZooKeeper, the controller has no number. */
+export function deliveryOf({ action, choice }: Step): readonly Happening[] {
+  const message = messages[action]
+  if (message === undefined) return []
+  const [to, what, from] = message
+  const lane = (template: string): string => filled(template, choice as Record<string, unknown>) ?? "controller"
+  const named = (template: string): string => lane(template).replace(/^controller$/, "the controller")
+  const happening = received(named(to), what, named(from))
+  return [{ ...happening, arrow: { from: lane(from), to: lane(to), says: happening.arrow?.says ?? what } }]
+}
+
+type AnyMessage = FetchMessage | ClientMessage | ControllerMessage
+
+/** Errors with which a broker says that the other side is behind or ahead. They accompany every election. */
+const passing: readonly string[] = ["NOT_LEADER", "FENCED_LEADER_EPOCH", "UNKNOWN_LEADER_EPOCH"]
+
+/** The requests that a step has answered with an error. */
+export function refusals(
+  before: Channels<AnyMessage>,
+  after: Channels<AnyMessage>,
+  isTold: IsTold,
+): readonly Happening[] {
+  return Object.entries(after).flatMap(([link, all]) =>
+    all.slice(before[link]?.length).flatMap((message): Happening[] => {
+      const error = errorIn(message)
+      if (error === undefined || !("partition" in message) || !isTold(message.partition)) return []
+      const [from, to] = [processText(ends(link).from), processText(ends(link).to)]
+      const isOfController = message.kind === "AlterPartitionResponse"
+      const who = !isOfController ? from : from === "controller" ? "the controller" : asController(from)
+      const what =
+        "value" in message ? `r${message.value}` : `the ${messageName(message).replace("response", "request")} of ${to}`
+      const isMinor =
+        error === "NEW_LEADER_ELECTED" || (!isOfController && !("value" in message) && passing.includes(error))
+      return [{ who, does: `rejects ${what} with ${error}`, ...(isMinor && { isMinor }) }]
+    }),
+  )
+}
+
+function errorIn(message: AnyMessage): string | undefined {
+  const outcome = "result" in message ? message.result : message
+  return outcome !== null && "error" in outcome ? (outcome.error ?? undefined) : undefined
+}

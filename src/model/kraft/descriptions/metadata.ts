@@ -1,0 +1,92 @@
+import type { Happening, Where } from "../../../engine/index.ts"
+import { brokerIds, partitionsTold } from "../../broker/descriptions/focus.ts"
+import { type BrokerId, brokerProcess } from "../../broker/index.ts"
+import { isUp } from "../../broker/liveness.ts"
+import { connected } from "../../network/channels.ts"
+import { those } from "../../story-parts.ts"
+import { newestVersion } from "../metadata-log.ts"
+import { controllerProcess } from "../names.ts"
+import { isSameVersion } from "../quorum/voters.ts"
+import type { BrokerRegistration, KraftCluster, Metadata } from "../state.ts"
+import { lockOutReasons } from "./lock-outs.ts"
+
+/** Whether a new controller lacks the newest decision of the last one. */
+export function hasLostMetadata(before: KraftCluster, after: KraftCluster): boolean {
+  const newest = newestVersion(before)
+  const { versions } = after.metadataLog
+  const isForgotten = versions.every(({ offset }) => offset > newest.offset)
+  return !isForgotten && !versions.some((version) => isSameVersion(version, newest))
+}
+
+/** What the controller has decided about brokers. */
+export function logNews(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
+  const [old, now] = [newestVersion(before), newestVersion(after)]
+  if (hasLostMetadata(before, after))
+    return [{ who: "the new controller", does: `lacks the metadata at offset ${old.offset}`, isTurn: true }]
+  return brokerIds(after).flatMap((id) => {
+    const [was, is] = [old.metadata.brokers[id], now.metadata.brokers[id]]
+    const isOut = is?.isFenced && was?.isFenced === false
+    const news = [
+      ...registrationNews(was, is),
+      ...(isOut ? keptRoles([old.metadata, now.metadata], id, partitionsTold(after, where)) : []),
+    ]
+    const { mustRead } = after.followers[id] ?? {}
+    const stopsAt = after.controller.stopping[id]
+    const waits = those(
+      [
+        mustRead !== undefined && mustRead !== before.followers[id]?.mustRead,
+        `stays fenced until it has read offset ${mustRead}`,
+      ],
+      [
+        stopsAt !== undefined && stopsAt !== before.controller.stopping[id],
+        `may stop once the others have read offset ${stopsAt}`,
+      ],
+    )
+    return [...news, ...waits].map((does) => ({ who: `broker ${id}`, does }))
+  })
+}
+
+function registrationNews(was: BrokerRegistration | undefined, is: BrokerRegistration | undefined): readonly string[] {
+  if (is === undefined) return those([was, "is unregistered"])
+  const isNew = was?.epoch !== is.epoch
+  return those(
+    [isNew, `registers with broker epoch ${is.epoch}`],
+    [was && was.isFenced !== is.isFenced, is.isFenced ? "is fenced" : "is unfenced"],
+    [is.isStopping && !was?.isStopping, "is marked as shutting down"],
+  )
+}
+
+/** A broker that is fenced loses its partitions in the same decision. */
+const keptRoles = (
+  [old, { partitions }]: readonly [Metadata, Metadata],
+  broker: BrokerId,
+  told: readonly string[],
+): readonly string[] =>
+  told
+    .filter((partition) => partitions[partition]?.leader === broker && old.partitions[partition]?.leader === broker)
+    .map((partition) => `stays the leader of ${partition} in epoch ${partitions[partition]?.leaderEpoch}`)
+
+/** Why brokers of a cluster at rest take no part in it, or still count although they are gone. */
+export function stuckBrokers(state: KraftCluster, where: Where): readonly string[] {
+  const { offset, metadata } = newestVersion(state)
+  const { brokers } = metadata
+  return brokerIds(state).flatMap((id) => {
+    const troubles = those(
+      [!connected(state.links, brokerProcess(id), controllerProcess), "cannot reach the controller"],
+      [brokers[id]?.epoch !== state.brokers[id]?.brokerEpoch, "has no registration of its own"],
+      [brokers[id]?.isFenced, "is fenced"],
+      [brokers[id]?.isStopping, "is marked as shutting down"],
+      [
+        "answers" in where && where.broker === id && state.followers[id]?.position === offset,
+        "has read all metadata, but has not applied it",
+      ],
+    )
+    const isForgotten = brokers[id]?.isFenced === false && !state.controller.sessions.includes(id)
+    const overlooked = those([
+      isForgotten,
+      "is never fenced, because the controller has no session for it that could expire",
+    ])
+    const told = (isUp(state, id) ? troubles.slice(0, 1) : overlooked).map((text) => `Broker ${id} ${text}.`)
+    return isUp(state, id) && brokers[id]?.isFenced ? [...told, ...lockOutReasons(metadata, id)] : told
+  })
+}

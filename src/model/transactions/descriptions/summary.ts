@@ -1,0 +1,62 @@
+import type { Summary } from "../../../engine/index.ts"
+import { those } from "../../story-parts.ts"
+import { transactionLog } from "../entries.ts"
+import { groupSummary } from "../group/descriptions.ts"
+import type { LeaderLog } from "../logs.ts"
+import type { Producer, View } from "../state.ts"
+import { protocolOf, type Transactions } from "../transactions.ts"
+import { contentsOf, entryText, newestLog, partitionLane, shortIdentity } from "./names.ts"
+
+const hasFewEpochs = ({ rules }: Transactions): boolean => rules.maxEpoch < 32767
+
+export const legendOf = (transactions: Transactions): string =>
+  those(
+    [true, "t1: a record of transaction 1. C, A: commit and abort markers. e1: producer epoch 1."],
+    [transactions.budgets.idExpiries || hasFewEpochs(transactions), "p3: the new producer id 3."],
+    [transactions.members.length > 0, "@1: the group's offset 1. g2: its generation 2. at 1: the next input is 1."],
+    [true, "coordinator: its last record for each id. (…): above the high watermark, so a new leader may lack it."],
+  ).join(" ")
+
+/** The columns of transactions: the coordinator's log, the log of each partition, and the producers. */
+export function summaryOf(transactions: Transactions, state: View): Summary {
+  const coordinator = ["coordinator", coordinatorText(transactions, newestLog(transactions, state, transactionLog))]
+  const others = [
+    ...transactions.partitions.map((one) => [partitionLane(one), logText(newestLog(transactions, state, one))]),
+    ...Object.entries(state.producers).map(([number, own]) => [`producer ${number}`, producerText(transactions, own)]),
+    ...groupSummary(transactions, state),
+  ]
+  return Object.fromEntries([
+    // Several ids make a wide column, and the last columns are left out first.
+    ...(transactions.ids.length === 1 ? [coordinator, ...others] : [...others, coordinator]),
+    ["protocol", protocolText(transactions)],
+    ["largest epoch", hasFewEpochs(transactions) ? String(transactions.rules.maxEpoch) : ""],
+  ])
+}
+
+function protocolText(transactions: Transactions): string {
+  const used = transactions.producers.map((producer) => protocolOf(transactions, producer))
+  return new Set(used).size === 1 ? (used[0] ?? "") : used.map((one, at) => `${one} (producer ${at + 1})`).join(", ")
+}
+
+function coordinatorText(transactions: Transactions, log: LeaderLog | undefined): string {
+  if (log === undefined) return "none"
+  const texts = transactions.ids.map((id) => {
+    const offset = log.entries.findLastIndex((entry) => entry?.content?.kind === "state" && entry.content.id === id)
+    const last = log.entries[offset]?.content
+    if (last?.kind !== "state") return "-"
+    const text = `${entryText(last)}${last.state ? ` ${shortIdentity(transactions, last.state)}` : ""}`
+    return offset < log.highWatermark ? text : `(${text})`
+  })
+  return texts.join(", ")
+}
+
+function logText(log: LeaderLog | undefined): string {
+  if (log === undefined) return "no leader"
+  const [all, above] = [contentsOf(log).map(entryText), contentsOf(log, log.highWatermark).map(entryText)]
+  return [...all.slice(0, all.length - above.length), ...(above.length > 0 ? [`(${above.join(" ")})`] : [])].join(" ")
+}
+
+function producerText(transactions: Transactions, { status, identity, transaction }: Producer): string {
+  if (identity === null) return status === "absent" ? "" : status === "initialising" ? "starts" : status
+  return `${shortIdentity(transactions, identity)}${transaction ? ` in t${transaction.number}` : ""}`
+}

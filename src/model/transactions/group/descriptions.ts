@@ -1,0 +1,134 @@
+import type { Happening } from "../../../engine/index.ts"
+import { type Deeds, those } from "../../story-parts.ts"
+import { entryName, leaderName } from "../descriptions/names.ts"
+import { appendedTo, type Scene } from "../descriptions/scene.ts"
+import { offsetsLog } from "../entries.ts"
+import type { Transactional, View } from "../state.ts"
+import { isLateCall, type Transactions } from "../transactions.ts"
+import { isSubscribed } from "./membership.ts"
+import { committedOffset } from "./offsets-log.ts"
+
+const consumer = "consumer {member}"
+
+/** Words for the actions of the group. `groupNews` tells what the minor ones have changed. */
+export const groupDeeds: Deeds = {
+  MoveInputPartition: ["{group}", "assigns the input partition to consumer {member}"],
+  ReplaceOwner: ["{group}", "finds that the owner has left, and assigns the input partition to consumer {member}"],
+  LearnAssignment: [consumer, "learns of the rebalance", "minor"],
+  FetchOffset: [consumer, "fetches the committed offset", "minor"],
+  PollInput: [consumer, "polls", "minor"],
+  PollInputAndAbort: [consumer, "polls", "minor"],
+  ProcessInput: [consumer, "processes its input", "minor"],
+  AutoCommit: [consumer, "commits automatically", "minor"],
+  HandleOffsetCommit: ["{group}", "receives OffsetCommit from {sender}", "minor"],
+  TimeOutOffsetCommit: ["{group}", "times out waiting for the offset of {sender}, which stays in the log"],
+  AnswerAsFollower: ["the deposed group coordinator", "sees its high watermark as a follower pass the waiting commit"],
+  UnloadGroupCoordinator: ["the deposed group coordinator", "is unloaded, and {sender} sends its commit again"],
+}
+
+/** Sentences for the places where properties of the group are violated. */
+export const groupPlaces: Readonly<Record<string, string>> = {
+  "removed-members-commit-nothing":
+    "The group is in generation {present}, but its coordinator has appended offset {offset} of consumer {member} from generation {generation}.",
+  "acknowledged-offsets-survive":
+    "The commit of offset {offset} has succeeded, but the group coordinator lacks its record.",
+  "groups-skip-nothing": "The group has committed offset {offset}, but input {input} has not been processed.",
+  "processed-once": "Input {input} has {times} outputs that consumers can read.",
+  "every-input-is-processed": "Input {input} never gets its output.",
+  "groups-go-on: a pending offset": "An offset stays pending, so no consumer of the group can fetch the committed one.",
+  "groups-go-on: wrong readers": "Consumer {owner} owns the input partition. Its readers: {readers}.",
+}
+
+/** A column for each consumer that has the input partition, or treats itself as its owner. */
+export const groupSummary = ({ members }: Transactions, state: View): readonly (readonly [string, string])[] =>
+  members.map((member) => {
+    const { isOwner, generation, position } = state.members[member] ?? {}
+    const text = `g${generation}${position === null ? "" : ` at ${position}`}`
+    return [`consumer ${member}`, isOwner && isSubscribed(state, member) ? text : ""]
+  })
+
+/** What the group coordinator and the consumers have done and learned in a step. */
+export const groupNews = (scene: Scene): readonly Happening[] => [
+  ...coordinatorNews(scene).map((does) => ({ who: leaderName(scene.broker, offsetsLog), does })),
+  ...scene.transactions.members.flatMap((member) =>
+    [...(scene.choice.member === member ? ownDeeds(scene, member) : []), ...answers(scene, member)].map((does) => ({
+      who: `consumer ${member}`,
+      does,
+    })),
+  ),
+]
+
+function coordinatorNews(scene: Scene): readonly string[] {
+  const request = scene.call?.request
+  if (scene.action !== "HandleOffsetCommit" || request?.kind !== "OffsetCommit") return []
+  const what = `${isLateCall(scene.name) ? "the late " : ""}${entryName(request.committed)} of consumer ${request.producer}`
+  return [`${appendedTo(scene, offsetsLog) ? "appends" : "rejects"} ${what}`]
+}
+
+function ownDeeds({ transactions, before, after, action, broker }: Scene, member: number): readonly string[] {
+  const [old, now] = [before.members[member], after.members[member]]
+  const stored = committedOffset(transactions.logs.leader(before, broker, offsetsLog)?.entries ?? [])
+  const from = broker === 0 ? "" : ` from broker ${broker}`
+  return those(
+    [action === "LearnAssignment" && now?.isOwner, `gets the input partition in generation ${now?.generation}`],
+    [
+      action === "FetchOffset",
+      stored
+        ? `gets the committed offset ${stored.offset}${from}`
+        : `gets no committed offset${from}, and starts at ${now?.position}`,
+    ],
+    [action.startsWith("PollInput"), `reads input ${old?.position}`],
+    [action === "ProcessInput", `processes input ${old?.input}`],
+    [
+      action === "ProcessInput" && transactions.rules.application === "commits-offsets",
+      `asks to commit offset ${old?.position}`,
+    ],
+    [action === "AutoCommit", `asks to commit offset ${old?.position} automatically`],
+  )
+}
+
+function answers({ before, after, action, call, name }: Scene, member: number): readonly string[] {
+  const [old, now] = [before.members[member], after.members[member]]
+  const request = call?.request
+  const isAnswered =
+    request?.kind === "OffsetCommit" && request.producer === member && !isLateCall(name) && !after.calls[name]
+  const hasSucceeded = action === "AcknowledgeAppend" || action === "AnswerAsFollower"
+  return those(
+    [isAnswered, `learns that its commit has ${hasSucceeded ? "succeeded" : "failed"}`],
+    [old?.isOwner && !now?.isOwner, "learns that it has lost the input partition"],
+    [now?.isOwner && old?.input !== null && old?.position !== null && now.position === null, "rewinds"],
+  )
+}
+
+/** Why a property of the group is violated, if the transactions themselves are not the cause. */
+export function groupReasons({ rules, logs }: Transactions, state: Transactional, property: string): readonly string[] {
+  const isRepeated = property === "processed-once"
+  const isSkipped = property === "groups-skip-nothing" || property === "every-input-is-processed"
+  const coordinators = logs.brokers.filter((broker) => logs.leader(state, broker, offsetsLog) !== null)
+  return those(
+    [
+      (isRepeated || property === "removed-members-commit-nothing") && rules.txnOffsetCommit === "anonymous",
+      "TxnOffsetCommit names no member. So nothing fences a former owner that has a transactional id of its own.",
+    ],
+    [
+      isRepeated && rules.pendingOffsets === "ignored",
+      "OffsetFetch does not wait for a pending offset. So a consumer can start before an input whose transaction then commits.",
+    ],
+    [
+      isRepeated && coordinators.length > 1 && rules.offsetFetch === "anyCoordinator",
+      "OffsetFetch writes nothing, so a deposed group coordinator still responds, with an old offset. The consumer's generation is valid, so the new coordinator accepts its next commit.",
+    ],
+    [
+      property === "acknowledged-offsets-survive" && rules.waitingCommits === "answeredAsFollower",
+      "The deposed coordinator was not unloaded yet. It acknowledged the commit when its high watermark advanced as a follower, although the record at that offset came from the new leader.",
+    ],
+    [
+      isSkipped && rules.application === "exactly-once" && rules.afterAbort === "readsOn",
+      "An abort does not move a consumer back. The application must seek to the committed offset itself.",
+    ],
+    [
+      isSkipped && rules.application === "auto-commit" && rules.autoCommit === "anyTime",
+      "A poll moves the position before the application has processed anything. If the consumer dies now, the next owner skips that input.",
+    ],
+  )
+}

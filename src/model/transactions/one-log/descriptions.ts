@@ -1,0 +1,31 @@
+import type { Happening, Step, Story } from "../../../engine/index.ts"
+import { combined, listed, those } from "../../story-parts.ts"
+import { transactionStory } from "../descriptions/index.ts"
+import { contentsOf, entryName, leaderName } from "../descriptions/names.ts"
+import { transactionLog } from "../entries.ts"
+import type { Transactions } from "../transactions.ts"
+import type { OneLogCluster } from "./logs.ts"
+
+/** What a trace of the model `transactions` shows. */
+export const oneLogStory = (transactions: Transactions): Story<OneLogCluster> =>
+  combined<OneLogCluster>({ happenings: logNews }, transactionStory(transactions))
+
+/** An entry is "replicated" here, because "committed" also says how a transaction ends. */
+function logNews(before: OneLogCluster, after: OneLogCluster, { action, choice }: Step): readonly Happening[] {
+  const { partition = transactionLog } = choice as { readonly partition?: string }
+  const [old, now] = [before.logs[partition], after.logs[partition]]
+  const who = partition === transactionLog ? "the coordinator" : leaderName(0, partition)
+  const above = contentsOf(old, old?.highWatermark).map(entryName)
+  if (action === "CommitStateRecord" || action === "CommitEntry")
+    return [{ who, does: `has replicated ${above[0] ?? "an entry"}`, isMinor: true }]
+  if (action !== "ChangeCoordinator" && action !== "ChangeLeader") return []
+  const lost = contentsOf(old, now?.entries.length).map(entryName)
+  const kept = above.slice(0, above.length - lost.length)
+  const log = those(
+    [kept.length > 0, `has replicated ${listed(kept)}`],
+    [lost.length > 0, `lacks ${listed(lost)}`],
+  ).join(", but ")
+  const does =
+    who === partition ? `gets a new leader${log && ` that ${log}`}` : `fails over${log && ` to a broker that ${log}`}`
+  return [{ who, does, isTurn: true }]
+}

@@ -1,0 +1,112 @@
+import type { Happening, Message, Step, Where } from "../../../engine/index.ts"
+import { refusals } from "../../broker/descriptions/deliveries.ts"
+import {
+  asController,
+  controllerMessages,
+  type IsTold,
+  leaderText,
+  messageName,
+  toldBy,
+} from "../../broker/descriptions/messages.ts"
+import { storedIn } from "../../broker/descriptions/stored.ts"
+import { type BrokerId, brokerProcess, replicaName } from "../../broker/index.ts"
+import { isUp } from "../../broker/liveness.ts"
+import { messagesIn } from "../../network/descriptions.ts"
+import { linkName } from "../../network/state.ts"
+import { those } from "../../story-parts.ts"
+import type { ControlMessage } from "../messages.ts"
+import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
+import type { ClusterState } from "../state.ts"
+
+/** The messages between controllers and brokers. */
+export function controlMessages(state: ClusterState, where: Where): readonly Message[] {
+  const isTold = toldBy(state, where)
+  return [
+    ...controllerMessages(state.controllerRequestChannels, isTold),
+    ...messagesIn(state.controlChannels, (message, { from, to }) => {
+      const name = messageName(message)
+      if (message.kind === "StopReplicaResponse") return { from, to: asController(to), name }
+      const content = contentOf(message, isTold)
+      const isRoutine = !bringsNews(state, message, Number(to.split(" ")[1]))
+      return content === ""
+        ? undefined
+        : { from: asController(from), to, name, content, ...(isRoutine && { isRoutine }) }
+    }),
+  ]
+}
+
+/** Whether a request would change the role of a running broker. */
+function bringsNews(state: ClusterState, message: ControlMessage, broker: BrokerId): boolean {
+  if (!isUp(state, broker) || message.kind === "UpdateMetadata") return false
+  if (message.kind !== "LeaderAndIsr") return true
+  return message.partitions.some(
+    ({ partition, leaderEpoch }) => state.replicas[replicaName(broker, partition)]?.leaderEpoch !== leaderEpoch,
+  )
+}
+
+function contentOf(message: Exclude<ControlMessage, { kind: "StopReplicaResponse" }>, isTold: IsTold): string {
+  if (message.kind === "UpdateMetadata") return `brokers ${message.brokers}`
+  return message.partitions
+    .filter(({ partition }) => isTold(partition))
+    .map((one) =>
+      "leader" in one
+        ? leaderText(one.leader, one.leaderEpoch)
+        : `${one.deletePartition ? "delete" : "stop"} ${one.partition}`,
+    )
+    .join("; ")
+}
+
+/** The requests that a controller rejects, and those that a broker does not obey. */
+export const controlNews = (
+  before: ClusterState,
+  after: ClusterState,
+  step: Step,
+  where: Where,
+): readonly Happening[] => [
+  ...refusals(before.controllerRequestChannels, after.controllerRequestChannels, toldBy(after, where)),
+  ...(["HandleLeaderAndIsr", "HandleStopReplica"].includes(step.action)
+    ? ignored(before, after, step, toldBy(after, where))
+    : []),
+]
+
+function ignored(before: ClusterState, after: ClusterState, { choice }: Step, isTold: IsTold): readonly Happening[] {
+  const { broker, controller } = choice as { readonly broker: BrokerId; readonly controller: BrokerId }
+  const message = before.controlChannels[linkName(brokerProcess(controller), brokerProcess(broker))]?.[0]
+  if (message?.kind !== "LeaderAndIsr" && message?.kind !== "StopReplica") return []
+  const isIgnored = message.partitions.some((one) => {
+    const replica = after.replicas[replicaName(broker, one.partition)]
+    if (!isTold(one.partition)) return false
+    if (!("leader" in one)) return replica && (one.deletePartition || replica.leadership || replica.fetcher)
+    const isKnown =
+      replica?.leaderEpoch === one.leaderEpoch && replica.leader === one.leader && replica.topicId === one.topicId
+    const isCurrent = storedIn(metadataInZooKeeper(after), one.partition)?.leaderEpoch === one.leaderEpoch
+    return one.leader !== null && one.replicas.includes(broker) && isCurrent && !isKnown
+  })
+  return isIgnored
+    ? [
+        {
+          who: `broker ${broker}`,
+          does: `ignores ${message.kind} (${contentOf(message, isTold)})${excuse(before, message, broker)}`,
+        },
+      ]
+    : []
+}
+
+/** What a broker may hold against a request. */
+function excuse(
+  state: ClusterState,
+  message: Extract<ControlMessage, { kind: "LeaderAndIsr" | "StopReplica" }>,
+  broker: BrokerId,
+): string {
+  const { brokerEpoch, controllerEpoch = 0 } = state.brokers[broker] ?? {}
+  const alive = state.metadata[broker]?.brokers ?? []
+  const hasUnknownLeader = message.partitions.some(
+    (one) => "leader" in one && one.leader !== broker && !alive.includes(one.leader ?? 0),
+  )
+  const [reason = ""] = those(
+    [message.controllerEpoch < controllerEpoch, ", which comes from an earlier controller"],
+    [message.brokerEpoch !== brokerEpoch, ", whose broker epoch differs from its own"],
+    [hasUnknownLeader, ", whose leader it does not know to be alive"],
+  )
+  return reason
+}

@@ -1,0 +1,66 @@
+import type { Happening } from "../../../engine/index.ts"
+import { restartsWith } from "../../member-lists.ts"
+import { networkDeeds, processText } from "../../network/descriptions.ts"
+import { renamed, type Scene } from "./words.ts"
+
+type Choice = Readonly<Record<string, unknown>>
+
+/** What faults do to a server, by action. */
+const ofServers: Readonly<Record<string, string>> = {
+  CrashServer: "crashes",
+  RestartServer: "restarts",
+  RestartServerWithoutDisk: "starts with an empty disk",
+  RestartServerWithLostTail: "starts without the end of its log",
+  RestartServerWithoutSnapshots: "starts without its snapshots",
+  RestartServerWithoutLeadersSnapshot: "starts without the snapshot that it had not synced to disk",
+  FailToLog: "fails to write to its log",
+  FailToTruncate: "fails to truncate its log",
+  BeginSnapshotBeforeSessions: "reads its sessions for a snapshot before it has updated them",
+  LeaveWithStalledCommit: "has a commit thread that stalls",
+  ApplyStalledCommit: "resumes its old commit thread",
+  FailToWriteEpoch: "fails to write its epoch to disk",
+  LearnerTimesOut: "times out",
+  ConcludeElectionEarly: "stops waiting for better votes",
+}
+
+/** What happens to the connection for votes between two servers, by action. */
+const ofVotes: Readonly<Record<string, (other: string) => string>> = {
+  LoseVoteConnection: (other) => `loses its election connection with ${other}, and neither notices`,
+  RenewVoteConnection: (other) => `has a new election connection with ${other}`,
+}
+
+/** What clients do, and what happens to them, by action. */
+const ofClients: Readonly<Record<string, (choice: Choice) => string>> = {
+  ClientWrites: () => "requests a write",
+  ClientReads: () => "requests a sync and a read",
+  ClientReadsWithoutSync: () => "requests a read without a sync",
+  ClientWatches: () => "requests watches",
+  ClientCreates: ({ mode }) => `requests a new ${mode === "plain" ? "" : `${mode} `}node`,
+  ClientCloses: () => "closes its session, and requests an ephemeral node immediately afterwards",
+  ClientLocks: () => "requests the lock",
+  AbandonSession: () => "abandons its session, which stays alive in ZooKeeper",
+  CrashClient: () => "crashes",
+  RestartClient: () => "restarts",
+  ExpireSession: () => "loses its session",
+  ExpireLostSession: () => "loses its session",
+}
+
+/** What a person, a client or a fault did in a step. */
+export function deedOf({ after, step: { action, choice }, called }: Scene): readonly Happening[] {
+  const chosen = choice as Choice
+  const network = networkDeeds[action]
+  if (network !== undefined) return [inEnsemble(network(chosen), called)]
+  if (action === "RestartServerWithMembers") return [{ who: `${called} ${chosen.server}`, does: restartsWith(chosen) }]
+  if (action === "RestartServer" && after.servers[Number(chosen.server)]?.up === false)
+    return [{ who: `${called} ${chosen.server}`, does: "checks its disk and refuses to start" }]
+  const server = ofServers[action] ?? ofVotes[action]?.(`${called} ${chosen.other}`)
+  if (server !== undefined) return [{ who: `${called} ${chosen.server}`, does: server }]
+  const client = ofClients[action]
+  return client === undefined ? [] : [{ who: processText(String(chosen.client)), does: client(chosen) }]
+}
+
+/** A link and its ends, named as this timeline names its servers. */
+function inEnsemble({ who, does, arrow }: Happening, called: string): Happening {
+  const named = (text: string): string => renamed(text, called)
+  return { who: named(who), does, ...(arrow && { arrow: { ...arrow, from: named(arrow.from), to: named(arrow.to) } }) }
+}

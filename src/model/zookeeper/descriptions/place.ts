@@ -1,0 +1,122 @@
+import type { Where } from "../../../engine/index.ts"
+import { processText } from "../../network/descriptions.ts"
+import { listed } from "../../story-parts.ts"
+import type { Zxid } from "../data/zxid.ts"
+import { leaderServer } from "../leaders.ts"
+import type { Vote } from "../peer/state.ts"
+import type { ZooKeeperState } from "../state.ts"
+import { disksText } from "./commits.ts"
+import { differenceText } from "./trees.ts"
+import { asSentence, serversText, voteText, zxidText } from "./words.ts"
+
+/** The usual parts of a `where` in words, with the state in which the property is violated. */
+interface Place {
+  readonly state: ZooKeeperState
+  readonly where: Where
+  readonly called: string
+  readonly server: string
+  readonly client: string
+  readonly zxid: string
+}
+
+type Sentence = (place: Place) => string
+
+/** Where a property of ZooKeeper is violated, as a sentence. Undefined for other properties. */
+export function placeText(state: ZooKeeperState, where: Where, property: string, called: string): string | undefined {
+  const sentence = byProperty[property] ?? (mixed.includes(property) ? byWhat[String(where.what)] : undefined)
+  const [server, client] = [`${called} ${where.server ?? where.leader}`, processText(String(where.client))]
+  return sentence && asSentence(sentence({ state, where, called, server, client, zxid: zxidIn(where.zxid) }))
+}
+
+const zxidIn = (part: unknown): string => zxidText(part as Zxid)
+
+const byProperty: Readonly<Record<string, Sentence>> = {
+  "applied-transactions-are-logged": ({ server, zxid }) =>
+    `${server} serves data that includes transaction ${zxid}, which is not on its disk`,
+  "followers-have-their-leaders-history": ({ server, zxid }) =>
+    `${server} keeps transaction ${zxid} in its log, although its leader's history lacks it`,
+  "followers-serve-what-is-decided": ({ server, zxid }) =>
+    `${server} serves before it has applied transaction ${zxid}, which an earlier epoch has committed`,
+  "remembered-transactions-have-no-gaps": ({ server, zxid }) =>
+    `${server} lacks transaction ${zxid} among the committed ones that it keeps for others`,
+  "messages-are-legal": ({ server, where }) => `${server} receives ${where.what}`,
+  "servers-start-from-their-disks": ({ server, where }) => `${server} refuses to start, because ${where.what}`,
+  "proposals-are-settled": ({ server, zxid }) => `${server} never commits its proposal ${zxid}`,
+  "epochs-are-promised-once": ({ server, where }) =>
+    `${server} accepts epoch ${where.epoch}, although it has promised to follow epoch ${where.before}`,
+  "epochs-begin-with-a-majority": ({ server, where, called }) =>
+    where.learner === undefined
+      ? `${server} proposes or begins its epoch without a majority`
+      : `${server} counts the epoch acknowledgement of ${called} ${where.learner}, which has a longer history`,
+  "acknowledged-epochs-are-stored": ({ server, where }) =>
+    `${server} acknowledges the leader of epoch ${where.epoch}, but its current epoch is still ${where.before}`,
+  "proposed-epochs-are-new": ({ server, where, called }) =>
+    `${server} proposes epoch ${where.epoch}, which is not new to ${called} ${where.learner}`,
+  "leaders-are-joined-when-heard": ({ server, where, called }) =>
+    `${server} keeps looking, although ${called} ${where.leader} says that it leads and has a majority in round ${where.round}`,
+  "votes-only-improve": ({ server, where, called }) =>
+    `${server} changes its vote from ${voteText(where.from as Vote, called)} to the worse ${voteText(where.to as Vote, called)}`,
+  "majorities-have-a-leader": () => "a majority of the servers is running and connected, but has no leader",
+  "syncs-are-fresh": ({ server, client, zxid }) =>
+    `${server} responds to the sync of ${client} without transaction ${zxid}, which was committed before the sync`,
+  "writes-keep-their-order": ({ server, client, zxid }) =>
+    `${server} logs transaction ${zxid} after a write that ${client} has sent later`,
+  "clients-never-go-back": ({ client, where }) =>
+    `${client} has seen the state of ${zxidIn(where.from)}, and now sees that of ${zxidIn(where.to)}`,
+  "up-to-date-servers-take-every-client": ({ client, server, where }) =>
+    `${client} has seen ${zxidIn(where.seen)}, so ${server} would reject it at ${zxidIn(where.lastProcessed)}, the last committed transaction`,
+  "one-client-holds-the-lock": ({ where }) =>
+    `${listed((where.clients as readonly string[]).map(processText))} each believe that they hold the lock`,
+  "ephemerals-have-a-session": ({ server, where }) =>
+    `${server} has the ephemeral node ${where.path}, although session ${zxidIn(where.session)} has ended`,
+  "sequential-names-are-new": ({ where }) =>
+    `the leader rejects a sequential node, because the name ${where.path} that it chose exists already`,
+}
+
+/** The properties that can be violated in several ways, which their `what` tells apart. */
+const mixed = [
+  "acknowledged-writes-survive",
+  "no-split-brain-in-zookeeper",
+  "leaders-are-voted-for",
+  "servers-agree",
+  "trees-converge",
+  "ensemble-recovers",
+  "watches-fire-once-and-first",
+]
+
+const onMinority: Sentence = ({ state, where, called, zxid }) =>
+  `transaction ${zxid} is committed, although it is on ${disksText(state, where.zxid as Zxid, called)}`
+
+const byMinority: Sentence = ({ server, where }) =>
+  `${server} leads with ${where.voters} of the votes, which is not a majority`
+
+const pairIn = (where: Where): readonly number[] => where.servers as readonly number[]
+
+const byWhat: Readonly<Record<string, Sentence>> = {
+  "a leader is without it": ({ server, zxid }) => `${server} leads without transaction ${zxid}, which is committed`,
+  "not on a majority": onMinority,
+  "a minority commits": onMinority,
+  "a minority": byMinority,
+  "a minority elects": byMinority,
+  "two leaders in an epoch": ({ server, where, called }) =>
+    `${server} leads epoch ${where.epoch}, which ${called} ${where.rival} has led or accepted before`,
+  back: ({ server, where }) => `${server} goes back to round ${where.round} to lead`,
+  "one zxid, two transactions": ({ where, called, zxid }) =>
+    `${serversText(pairIn(where), called)} have different transactions with the zxid ${zxid}`,
+  "a transaction is missing": ({ where, called, zxid }) =>
+    `${called} ${pairIn(where)[1]} has skipped transaction ${zxid}, which ${called} ${pairIn(where)[0]} has applied`,
+  "one zxid, two trees": (place) => `after transaction ${place.zxid}, ${treesText(place, pairIn(place.where))}`,
+  "no leader": () => "the ensemble never gets a leader with a majority",
+  "not serving": ({ server }) => `${server} never serves again`,
+  "another leader": ({ server }) => `${server} continues as a second leader`,
+  "another tree": (place) => treesText(place, [leaderServer(place.state) ?? 0, Number(place.where.server)]),
+  "no session": ({ client }) => `${client} never gets a session`,
+  "news before the event": ({ client, where }) => `${client} sees a change of ${where.path} before its watch fires`,
+  "an event without a watch": ({ client, where }) => `${client} gets an event for ${where.path} without a watch`,
+}
+
+/** How the tree of the second server differs from that of the first. */
+function treesText({ state: { servers }, called }: Place, [other = 0, id = 0]: readonly number[]): string {
+  const difference = servers[id] && servers[other] && differenceText(servers[id].tree, servers[other].tree)
+  return `${called} ${id} has ${difference}, unlike ${called} ${other}`
+}

@@ -1,0 +1,91 @@
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs"
+import { homedir } from "node:os"
+import { delimiter, dirname, join, resolve } from "node:path"
+import { QuorateError } from "../support/errors.ts"
+import { packageRoot } from "../support/package-root.ts"
+import { checkMachine, versionOf } from "./java.ts"
+import type { Release } from "./releases.ts"
+import { ServerProcesses } from "./server-processes.ts"
+
+export interface Jars {
+  readonly folder: string
+  /** The jars, and the folder with the logging configuration. A class archive works only if the jars come first. */
+  readonly classpath: string
+}
+
+/** The jars of a release, from Maven Central. They are downloaded once, and `say` gets a line before that. */
+export async function jarsOf(
+  release: Release,
+  say = (line: string): void => void process.stderr.write(`${line}\n`),
+): Promise<Jars> {
+  const [, product, version] = /^(kafka|zookeeper)-(\d+\.\d+\.\d+)$/.exec(release) ?? []
+  if (product === undefined || version === undefined)
+    throw new QuorateError("USAGE", `${release} is not a release. Name one such as kafka-4.4.0.`)
+  checkMachine()
+  const recipe = join(packageRoot, "spec/releases", product)
+  const folder = join(cacheFolder(), release)
+  if (!hasJars(folder)) {
+    versionOf("mvn")
+    say(`Downloading ${release} with Maven into ${folder}. This happens once, and can take a few minutes.`)
+    await download(release, version, recipe, folder)
+  }
+  return { folder, classpath: [join(folder, "*"), recipe].join(delimiter) }
+}
+
+/** An installed package may be read-only, and an update replaces it. So only a checkout keeps the jars in its own folder. */
+export function cacheFolder(env: NodeJS.ProcessEnv = process.env, root = packageRoot): string {
+  if (env.QUORATE_CACHE) return resolve(env.QUORATE_CACHE)
+  if (existsSync(join(root, "src/real-servers"))) return join(root, "node_modules/.cache/quorate")
+  return resolve(env.XDG_CACHE_HOME || join(homedir(), ".cache"), "quorate")
+}
+
+const hasJars = (folder: string): boolean =>
+  existsSync(folder) && readdirSync(folder).some((name) => /^(kafka_|zookeeper-\d).*\.jar$/.test(name))
+
+async function download(release: Release, version: string, recipe: string, folder: string): Promise<void> {
+  const processes = new ServerProcesses(newFolderIn(dirname(folder)))
+  const unfinished = processes.home("jars")
+  // Maven writes beside the pom.
+  const pom = join(unfinished, "pom.xml")
+  const properties = [
+    `-DoutputDirectory=${unfinished}`,
+    `-Drelease=${version}`,
+    `-Dmajor=${Number.parseInt(version, 10)}`,
+  ]
+  const maven = async (...args: readonly string[]): Promise<void> => {
+    const { isOk, printed } = await processes.run(
+      "maven",
+      ["-q", "-B", "--strict-checksums", "-f", pom, ...properties, ...args],
+      "mvn",
+    )
+    if (isOk) return
+    const reason = /ERROR\S* (.*)/.exec(printed)?.[1] ?? printed.trim()
+    throw new QuorateError(
+      "UNREACHABLE",
+      `Maven could not download ${release}. Check its name and the network.\n${reason}`,
+    )
+  }
+  try {
+    copyFileSync(join(recipe, "pom.xml"), pom)
+    await maven("dependency:copy-dependencies", "-DincludeScope=runtime")
+    const messages = ["-DincludeArtifactIds=kafka-clients", "-Dmdep.unpack.includes=common/message/*.json"]
+    if (release.startsWith("kafka")) await maven("dependency:unpack-dependencies", ...messages)
+    // Another run may have been faster.
+    if (hasJars(folder)) return
+    rmSync(folder, { recursive: true, force: true })
+    renameSync(unfinished, folder)
+  } finally {
+    await processes.close()
+  }
+}
+
+function newFolderIn(cache: string): string {
+  try {
+    mkdirSync(cache, { recursive: true })
+    return mkdtempSync(join(cache, "download-"))
+  } catch (error) {
+    throw new QuorateError("FILE", `Cannot write to ${cache}. Set QUORATE_CACHE to a folder for the jars.`, {
+      cause: error,
+    })
+  }
+}

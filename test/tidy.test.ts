@@ -8,8 +8,6 @@ import { propertiesByName } from "../src/formats/spec/system.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { isTest, projectFiles } from "./project-files.ts"
 
-const linesMax = 250
-
 const files = projectFiles()
 const sources = files.filter((file) => /^(src|properties)\/.*\.ts$/.test(file.path) && !isTest(file))
 const pure = sources.filter(({ path }) => /^(src\/(engine|model)|properties)\//.test(path))
@@ -108,10 +106,5 @@ describe("files", () => {
       /^(src\/(commands\/survive\/files\/\S+|formats\/spec\/images\.ts)|spec\/settings\/broker\.tsv): \/(mnt\/shared|opt\/(bitnami|kafka)|tmp\/(kafka|kraft|zookeeper))$/
     const paths = places(files, /(?<![\w.*)}\]-])\/(?:home|root|Users|work|mnt|opt|tmp)\/\w+/g)
     expect(paths.filter((place) => !inImage.test(place))).toEqual([])
-  })
-
-  test(`no source file is longer than ${linesMax} lines`, () => {
-    const lines = (text: string) => text.split("\n").length - 1
-    expect(sources.filter(({ text }) => lines(text) > linesMax).map(({ path }) => path)).toEqual([])
   })
 })

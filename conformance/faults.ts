@@ -63,7 +63,8 @@ export async function recordPhase(
     note: () => {},
   }
   const fault = async (at: FaultRound): Promise<void> => {
-    const [servers, next] = [await target(at), faults[at.round - 1]]
+    const servers = await target(at)
+    const next = faults[at.round - 1]
     if (next !== undefined) await strike(servers, next, history)
   }
   const plan = { timeout, fault, faults: Math.max(1, faults.length), shouldStop: () => false }

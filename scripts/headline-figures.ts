@@ -8,7 +8,8 @@ export function headlineFigures(): string {
   const blind = foundBlindly()
   const mutants = foundMutants()
   const spin = "Spin, depth first"
-  const [small, large] = ["KIP-320 3,2,2,2", "KIP-320 3,3,3,2"]
+  const small = "KIP-320 3,2,2,2"
+  const large = "KIP-320 3,3,3,2"
   const ours = (workload: string) => measured(workload, "Quorate, 1 thread, whole process")
   return [
     "| Measure | Result | Caveat |",

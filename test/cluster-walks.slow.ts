@@ -21,7 +21,8 @@ test.each(["default", "kraft", "groups"])(
       let open = properties.filter((property) => property.kind === "sometimes")
       walk.begin()
       for (let left = 100, next = pick(walk); left > 0 && next !== undefined; left -= 1, next = pick(walk)) {
-        const [before, step] = [walk.state(), walk.stepOf(next)]
+        const before = walk.state()
+        const step = walk.stepOf(next)
         walk.take(next)
         const reached = open.filter((goal) => goal.reached(before, walk.state(), step))
         open = open.filter((goal) => !reached.includes(goal))

@@ -61,7 +61,8 @@ describe.each(
   ]),
 )("%s", (_, build) => {
   test("`late: 0` changes neither the state nor the actions", () => {
-    const [without, none] = [build({}), build({ late: 0 })]
+    const without = build({})
+    const none = build({ late: 0 })
     expect(none.initial).toStrictEqual(without.initial)
     expect(none.initial).not.toHaveProperty("lateChannels")
     expect(none.actions.map(({ name }) => name)).toEqual(without.actions.map(({ name }) => name))

@@ -29,7 +29,8 @@ const node =
   (instance: string, at: number, session = "1"): Line[] => [
     [at, "node", { instance, session, path: `/${instance}`, isOwned }],
   ]
-export const [claims, releases] = [node(true), node(false)]
+export const claims = node(true)
+export const releases = node(false)
 
 export const expires = (instance: string, at: number): Line[] => [
   [at, "sessionEnd", { instance }],

@@ -14,7 +14,8 @@ export const judge = (events: readonly Event[], config: Event = {}) =>
 
 /** The verdict of the checker, if the model has the same. */
 export function verdict(events: readonly Event[], config: Event = {}): string {
-  const [found, defined] = [judge(events, config).verdict, byModel(withHeader(events, config)).verdict]
+  const found = judge(events, config).verdict
+  const defined = byModel(withHeader(events, config)).verdict
   return found === defined || (found === "unreached" && defined === "allowed")
     ? found
     : `${found}, but ${defined} by the model`

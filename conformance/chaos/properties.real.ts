@@ -23,15 +23,13 @@ const once = (kind: FaultKind, at = "Produce", count = 2) => [
 const billing =
   (bug = "") =>
   async (app: ApplicationContext) => {
-    const [producer, consumer] = [
-      clientOf(app).producer({ createPartitioner }),
-      clientOf(app).consumer({
-        groupId: "billing",
-        maxWaitTimeInMs: 200,
-        heartbeatInterval: 300,
-        retry: { restartOnFailure: async () => false },
-      }),
-    ]
+    const producer = clientOf(app).producer({ createPartitioner })
+    const consumer = clientOf(app).consumer({
+      groupId: "billing",
+      maxWaitTimeInMs: 200,
+      heartbeatInterval: 300,
+      retry: { restartOnFailure: async () => false },
+    })
     async function handle(key: Buffer | null, value: Buffer | null) {
       if (bug !== "has no hook") await app.work(JSON.parse(`${value}`).id)
       await producer.send({
@@ -113,7 +111,8 @@ test.concurrent("inputs and outputs that compaction removes are not lost", async
 
 test.concurrent("an output that DeleteRecords removes is not lost", async ({ expect }) => {
   async function purging(app: ApplicationContext) {
-    const [producer, admin] = [clientOf(app).producer({ createPartitioner }), clientOf(app).admin()]
+    const producer = clientOf(app).producer({ createPartitioner })
+    const admin = clientOf(app).admin()
     await producer.connect()
     await producer.send({ topic: "orders", messages: [{ partition: 0, value: "a" }] })
     app.acknowledged("a")

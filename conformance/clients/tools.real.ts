@@ -48,7 +48,8 @@ const plan = (fields: object) =>
 
 test("kafka-topics and kafka-configs", async () => {
   const { tool } = await start()
-  const [topics, configs] = [tool("TopicCommand"), tool("ConfigCommand")]
+  const topics = tool("TopicCommand")
+  const configs = tool("ConfigCommand")
   await topics("--create --topic b --replica-assignment 3:1 --config retention.ms=5", "Created topic b")
   await topics("--alter --topic b --partitions 2", /^0 $/)
   await topics("--describe --topic b", /PartitionCount: 2 .*retention.ms=5.* Leader: 3 Replicas: 3,1/)
@@ -102,7 +103,8 @@ test("the console clients, and the tools for groups and offsets", async () => {
 
 test("kafka-transactions", async () => {
   const { tool, call, write, cluster } = await start()
-  const [transactions, transactionalId] = [tool("TransactionsCommand"), "pay"]
+  const transactions = tool("TransactionsCommand")
+  const transactionalId = "pay"
   cluster.coordinatorOf("transactions")
   const { producerId: id = 0n } =
     (await call(3, "InitProducerId", { transactionalId, transactionTimeoutMs: 600_000 })) ?? {}

@@ -71,7 +71,8 @@ test.concurrent.for(tours)(
       child.kill("SIGKILL")
       return cluster.stop()
     })
-    let [out, err] = ["", ""]
+    let out = ""
+    let err = ""
     child.stdout.on("data", (chunk) => (out += chunk))
     child.stderr.on("data", (chunk) => (err += chunk))
     const isDone = () => /read \d+ last/.test(out) && cluster.committedOffsets("tour")["orders-0"] === 12

@@ -50,7 +50,8 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
   }
 
   function compareLists(path: string, kafka: readonly unknown[], served: readonly unknown[]): Difference[] {
-    const [theirs, ours] = [byKey("kafka", kafka), byKey("served", served)]
+    const theirs = byKey("kafka", kafka)
+    const ours = byKey("served", served)
     const keys = [...new Set([...theirs.keys(), ...ours.keys()])]
     const order = {
       path: `${path}.order`,

@@ -153,7 +153,8 @@ export class Pair {
 
   async #compare(exchange: Exchange, { connections, responses }: InFlight): Promise<void> {
     const late = sleep(lagMax, "no response", { ref: false })
-    const [kafka, served] = [await Promise.race([responses.kafka, late]), await Promise.race([responses.served, late])]
+    const kafka = await Promise.race([responses.kafka, late])
+    const served = await Promise.race([responses.served, late])
     const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
     exchange.response = typeof kafka === "string" ? undefined : (kafka as Answers[Api])
     const rows = all.map((one) => rowFor(one, exchange, this))

@@ -20,7 +20,8 @@ async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
   const stage = await Stage.set(attempt, servers, { admin: 3, columns: ["leader", "epoch", "ISR", "eligible"] })
   const { cluster, view, history } = stage
   const { processes } = cluster
-  const [client, other] = [stage.client(), stage.client()]
+  const client = stage.client()
+  const other = stage.client()
 
   try {
     await stage.create(view.topic, [1, 2])

@@ -7,7 +7,8 @@ import type { Finding, Outcome } from "./finding.ts"
 
 /** Sends a and b side by side, and returns what the log holds once both are acknowledged. */
 async function storedAfterTwoSends(port: number, topic: string, losesAnswer: boolean): Promise<string> {
-  let [appends, stored] = [0, ""]
+  let appends = 0
+  let stored = ""
   const filter = await Filter.start(
     { host: "127.0.0.1", port },
     {
@@ -27,10 +28,12 @@ async function storedAfterTwoSends(port: number, topic: string, losesAnswer: boo
     logLevel: logLevel.NOTHING,
     retry: { retries: 20 },
   })
-  const [admin, producer] = [
-    kafka.admin(),
-    kafka.producer({ idempotent: true, maxInFlightRequests: 1, createPartitioner: Partitioners.DefaultPartitioner }),
-  ]
+  const admin = kafka.admin()
+  const producer = kafka.producer({
+    idempotent: true,
+    maxInFlightRequests: 1,
+    createPartitioner: Partitioners.DefaultPartitioner,
+  })
   try {
     await admin.createTopics({ topics: [{ topic, numPartitions: 1 }], waitForLeaders: false })
     await waitFor(topic, () => admin.fetchTopicOffsets(topic).catch(() => undefined))

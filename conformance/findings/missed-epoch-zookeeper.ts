@@ -17,7 +17,8 @@ export async function missedEpochWithZooKeeper(attempt: Attempt): Promise<Record
   const stage = await Stage.set(attempt, servers, { admin: 4, columns: ["leader", "epoch", "ISR"] })
   const { cluster, view, history } = stage
   const { processes } = cluster
-  const [client, other] = [stage.client(), stage.client()]
+  const client = stage.client()
+  const other = stage.client()
 
   try {
     await stage.create(view.topic, [2, 1, 3])

@@ -13,7 +13,8 @@ import { Relay } from "./relay.ts"
 import { ScriptedProducer, succeeds } from "./scripted-producer.ts"
 
 /** The old coordinator of the group, and the new one. The new one is also the controller, and leads all other partitions. */
-const [deposed, current] = [1, 2]
+const deposed = 1
+const current = 2
 
 const group = "shop"
 const offsetsTopic = "__consumer_offsets"

@@ -46,7 +46,8 @@ function changesOf(struct: Struct, fields: Fields): readonly Change[] {
 /** Makes one field wrong in about one of `rarity` responses. The responses of the first contact stay right. */
 export function noisyHooks(seed: number, rarity = 8): Hooks {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_007 })
-  let [draws, hasBegun] = [0, false]
+  let draws = 0
+  let hasBegun = false
   const draw = (): number => pick(numbers, draws++)
   const hookOf = (api: Api) =>
     editAnswer((answer) => {

@@ -12,7 +12,8 @@ const on = (is: ServerEvent["is"], id: number, role: ServerEvent["role"] = "brok
 const to = (request: Request): Move => ({ requests: { orders: request } })
 const write = (record: number): Move => to({ is: "write", record })
 const create = to({ is: "create", assignment: [[1, 2]], minInsyncReplicas: 1, uncleanElection: false })
-const [cancel, election] = [to({ is: "cancel" }), to({ is: "elect-unclean" })]
+const cancel = to({ is: "cancel" })
+const election = to({ is: "elect-unclean" })
 
 const story = [
   ...[create, write(1), on("stop", 1), write(2), write(3), on("start", 1), on("pause", 3), write(4), on("kill", 2)],

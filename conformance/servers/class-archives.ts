@@ -11,7 +11,8 @@ import { startHealthyKafka } from "../live/healthy-kafka.ts"
 export async function setup(): Promise<void> {
   for (const release of ["kafka-4.4.0", "kafka-3.9.1"] as const) {
     const { folder } = await jarsOf(release)
-    const [list, archive] = [join(folder, "classes.txt"), join(folder, classArchive)]
+    const list = join(folder, "classes.txt")
+    const archive = join(folder, classArchive)
     if (existsSync(archive)) continue
     const plan = { controllers: [1], javaOptions: [`-XX:DumpLoadedClassList=${list}`] }
     const cluster = await startHealthyKafka(release, 1, {}, plan)

@@ -66,7 +66,8 @@ describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", asyn
   const named = Object.entries(apis).filter(([api]) => api !== "ListConfigResources" || release !== "kafka-3.9.1")
 
   test.each(named)("%s has the same fields in each version", (api, definition) => {
-    const [request, answer] = [read(`${api}Request`), read(`${api}Response`)]
+    const request = read(`${api}Request`)
+    const answer = read(`${api}Response`)
     const flexible = Number.isFinite(definition.flexibleSince) ? `${definition.flexibleSince}+` : "none"
     expect([definition.key, flexible]).toEqual([request.apiKey, request.flexibleVersions])
     const [first, last] = definition.versions

@@ -5,7 +5,8 @@ import { expect, onTestFinished, test } from "vitest"
 test("orders survive the crash of their leader", { timeout: 60_000 }, async () => {
   const cluster = await startCluster({ topics: { orders: 1 } })
   const kafka = new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING })
-  const [producer, consumer] = [kafka.producer(), kafka.consumer({ groupId: "billing", maxWaitTimeInMs: 50 })]
+  const producer = kafka.producer()
+  const consumer = kafka.consumer({ groupId: "billing", maxWaitTimeInMs: 50 })
   onTestFinished(() => Promise.all([producer.disconnect(), consumer.disconnect()]).then(cluster.stop))
 
   await producer.connect()

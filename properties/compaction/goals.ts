@@ -46,7 +46,8 @@ export const compactionGoals: readonly Property<State>[] = [
     says: "A follower fetches from an offset that its leader has compacted away",
     reached(before, _, { action, choice }) {
       if (action !== "CatchUp") return false
-      const [{ end }, leader] = [logOf(before, (choice as OfBroker).broker), logOf(before)]
+      const { end } = logOf(before, (choice as OfBroker).broker)
+      const leader = logOf(before)
       return end >= leader.start && (batchesFrom(leader, end)[0]?.first ?? end) > end
     },
   }),

@@ -119,7 +119,8 @@ const goals = (world: ExactlyOnceWorld): readonly Property<ExactlyOnce>[] => [
     reached: (_, state) =>
       groupAt(state, 0).pending.some(({ partition, producerId }) =>
         world.names.some((name) => {
-          const [own, producer] = [state.consumers[name], state.producers[producerOf(world, name)]]
+          const own = state.consumers[name]
+          const producer = state.producers[producerOf(world, name)]
           return (
             own?.owned.includes(partition) &&
             !(partition in own.positions) &&

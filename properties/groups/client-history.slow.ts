@@ -18,10 +18,12 @@ function linesOf({ consumers }: GroupsConfig, states: readonly Grouped[], steps:
   const lines: object[] = [{ format: "quorate-history/1", system: "kafka", config: { reset: "earliest" } }]
   const ok = (process: string, f: string, request: object, answer: object = {}, op = lines.length) =>
     lines.push({ process, op, type: "invoke", f, ...request }, { process, op, type: "ok", ...answer })
-  const [starts, open] = [new Map<string, number>(), new Map<string, { op: number }[]>()]
+  const starts = new Map<string, number>()
+  const open = new Map<string, { op: number }[]>()
   const isClassic = Object.values(consumers).every(({ protocol }) => protocol === "classic")
   for (const [at, after] of states.entries()) {
-    const [before, action] = [states[at - 1], steps[at - 1]?.action]
+    const before = states[at - 1]
+    const action = steps[at - 1]?.action
     const { consumer, partition = "" } = (steps[at - 1]?.choice ?? {}) as Record<string, string>
     const recordAt = (offset = 0) => [offset, `${partition}@${offset}`] as const
     if (action === "AppendRecord")
@@ -36,7 +38,8 @@ function linesOf({ consumers }: GroupsConfig, states: readonly Grouped[], steps:
       if (old.topics.length === 0 && own.topics.length > 0) starts.set(name, at)
       const process = `${name}${starts.get(name)}`
       if (starts.get(name) === at) ok(process, "subscribe", { topics: own.topics })
-      const [gone, gained] = [without(old.owned, own.owned), without(own.owned, old.owned)]
+      const gone = without(old.owned, own.owned)
+      const gained = without(own.owned, old.owned)
       const generation = isClassic && own.epoch > 0 ? own.epoch : undefined
       if (gone.length > 0) lines.push({ process, type: "event", f: "revoked", partitions: gone })
       if (gained.length > 0)
@@ -53,7 +56,8 @@ function linesOf({ consumers }: GroupsConfig, states: readonly Grouped[], steps:
         ok(process, "poll", {}, { polled: { [partition]: [recordAt(old.positions[partition])] } })
 
       // A commit without a successful answer stays open, so it may take effect at any time.
-      const [was, is] = [before?.connections[name], after.connections[name] as Connection]
+      const was = before?.connections[name]
+      const is = after.connections[name] as Connection
       const answered = action === "ReceiveGroupAnswer" && consumer === name ? was?.calls[0] : undefined
       const waiting = was?.number === is.number ? (open.get(name) ?? []) : []
       if (answered?.request.kind === "OffsetCommit")

@@ -55,7 +55,8 @@ export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
       name: "a-group-changes-its-protocol",
       says: "A group with members migrates between the classic and the consumer protocol",
       reached(before, after) {
-        const [old, now] = [groupIn(before), groupIn(after)]
+        const old = groupIn(before)
+        const now = groupIn(after)
         return old != null && now != null && old.members.length > 0 && old.type !== now.type
       },
     }),

@@ -80,7 +80,8 @@ test.each(["classic", "consumer"])("with the %s protocol, only the offset of an 
     scenario(
       `kafka: { topics: { orders: { partitions: 1 } } }, group: { offsetExpiry: ${rule} }, consumers: { a: { protocol: ${protocol}, offsetReset: earliest } }, prompt: [log, requests, answers, callbacks, polls, heartbeats], budgets: { records: 1, consumerCloses: 1, consumerStarts: 1, offsetExpiries: 1 }`,
     )
-  const [current, older] = [withRule("unsubscribed"), withRule("sinceCommit")]
+  const current = withRule("unsubscribed")
+  const older = withRule("sinceCommit")
   expect(exhaustive(current.model, current.properties).verdict).toBe("holds")
   expect(exhaustive(older.model, older.properties).violation?.property).toBe("acknowledged-offsets-survive")
   const once = forbid("repeat", { name: "once", says: "No record is processed again", cites: [] })

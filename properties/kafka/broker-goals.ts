@@ -30,7 +30,8 @@ const zombieLeaderAcceptsWrite = sometimes<KafkaCluster>({
     if (action !== "HandleProduce") return false
     const { broker } = choice as { broker: number }
     return storedPartitions(before).some(({ partition, leader, leaderEpoch }) => {
-      const [was, is] = [before.replicas[`${broker}/${partition}`], after.replicas[`${broker}/${partition}`]]
+      const was = before.replicas[`${broker}/${partition}`]
+      const is = after.replicas[`${broker}/${partition}`]
       if (!was || !is || is.log.length === was.log.length) return false
       return leader !== broker && was.leaderEpoch < leaderEpoch
     })

@@ -6,7 +6,8 @@ import type { KafkaCluster } from "./stored-partitions.ts"
 function skipped(before: KafkaCluster, after: KafkaCluster): Where | null {
   if (before.clients === after.clients) return null
   for (const client of Object.keys(after.clients)) {
-    const [was, is] = [before.clients[client]?.positions, after.clients[client]?.positions]
+    const was = before.clients[client]?.positions
+    const is = after.clients[client]?.positions
     if (was === is) continue
     for (const partition in is) {
       if (was?.[partition] !== undefined) continue

@@ -25,7 +25,8 @@ export const epochsNeverFall = alwaysNext<KafkaCluster>({
 
 function inMetadata(before: KafkaCluster, after: KafkaCluster): Where | null {
   if (hasSameMetadata(before, after)) return null
-  const [old, now] = [storedMetadata(before), storedMetadata(after)]
+  const old = storedMetadata(before)
+  const now = storedMetadata(after)
   if (old === now) return null
   if (now.controllerEpoch < old.controllerEpoch)
     return { controllerEpoch: now.controllerEpoch, before: old.controllerEpoch }
@@ -42,7 +43,8 @@ function inMetadata(before: KafkaCluster, after: KafkaCluster): Where | null {
 function atBrokers(before: KafkaCluster, after: KafkaCluster, step: Step): Where | null {
   if (before.brokers === after.brokers) return null
   for (const broker in after.brokers) {
-    const [was, is] = [before.brokers[broker], after.brokers[broker]]
+    const was = before.brokers[broker]
+    const is = after.brokers[broker]
     if (was === is || was?.status !== "up" || is?.status !== "up") continue
     if (is.controllerEpoch < was.controllerEpoch && !startsSecondProcess(step, Number(broker)))
       return { broker: Number(broker), controllerEpoch: is.controllerEpoch, before: was.controllerEpoch }
@@ -53,7 +55,8 @@ function atBrokers(before: KafkaCluster, after: KafkaCluster, step: Step): Where
 function atReplicas(before: KafkaCluster, after: KafkaCluster, step: Step): Where | null {
   if (before.replicas === after.replicas) return null
   for (const name in after.replicas) {
-    const [was, is] = [before.replicas[name], after.replicas[name]]
+    const was = before.replicas[name]
+    const is = after.replicas[name]
     if (was === is || !was || !is || was.topicId !== is.topicId) continue
     const broker = Number(name.slice(0, name.indexOf("/")))
     if (after.brokers[broker]?.status !== "up" || before.brokers[broker]?.status !== "up") continue
@@ -67,10 +70,12 @@ function atReplicas(before: KafkaCluster, after: KafkaCluster, step: Step): Wher
 function atClients(before: KafkaCluster, after: KafkaCluster): Where | null {
   if (before.clients === after.clients) return null
   for (const client in after.clients) {
-    const [was, is] = [before.clients[client]?.metadata?.partitions, after.clients[client]?.metadata?.partitions]
+    const was = before.clients[client]?.metadata?.partitions
+    const is = after.clients[client]?.metadata?.partitions
     if (was === is || !was || !is) continue
     for (const partition in is) {
-      const [old, now] = [was[partition], is[partition]]
+      const old = was[partition]
+      const now = is[partition]
       if (!old || !now || old.topicId !== now.topicId || now.leaderEpoch >= old.leaderEpoch) continue
       return { client, partition, leaderEpoch: now.leaderEpoch, before: old.leaderEpoch }
     }

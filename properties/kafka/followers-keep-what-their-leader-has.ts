@@ -19,7 +19,8 @@ export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaCluster>({
   broken(before, after, step) {
     if (before.replicas === after.replicas) return null
     for (const name in after.replicas) {
-      const [was, is] = [before.replicas[name], after.replicas[name]]
+      const was = before.replicas[name]
+      const is = after.replicas[name]
       if (was === is || !was || !is || is.log.length >= was.log.length) continue
       // The new process never had the records of the old one.
       if (startsSecondProcess(step, Number.parseInt(name, 10))) continue

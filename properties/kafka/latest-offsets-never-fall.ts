@@ -7,10 +7,12 @@ export const latestOffsetsNeverFall = alwaysNext<KafkaCluster>({
   says: "The latest offset that clients get for a partition never decreases, unless an in-sync replica lost data on disk",
   cites: ["kafka.latest-offset", "kafka.metadata-epoch"],
   broken(before, after) {
-    const [was, is] = [before.history.latestOffsets, after.history.latestOffsets]
+    const was = before.history.latestOffsets
+    const is = after.history.latestOffsets
     if (was === is) return null
     for (const name in is) {
-      const [old, now] = [was[name], is[name]]
+      const old = was[name]
+      const now = is[name]
       if (!old || !now || old.topicId !== now.topicId || now.offset >= old.offset) continue
       const [client, partition] = name.split("/")
       const stored = storedPartitions(after).find((each) => each.partition === partition)

@@ -19,7 +19,8 @@ export const nothingChangesWithoutZooKeeper = alwaysNext<ClusterState>({
     const isHeld = ({ holders }: NewlyCommitted) => areEnough(after.servers, "majority", (id) => holders.includes(id))
     if (committed.every(isHeld)) return null
     if (leaderServer(before) !== null || leaderServer(after) !== null) return null
-    const [old, now] = [authoritativeTree(before).nodes, authoritativeTree(after).nodes]
+    const old = authoritativeTree(before).nodes
+    const now = authoritativeTree(after).nodes
     if (old === now) return null
     const paths = [...new Set([...Object.keys(old), ...Object.keys(now)])].sort()
     const path = paths.find((each) => old[each]?.mzxid !== now[each]?.mzxid)

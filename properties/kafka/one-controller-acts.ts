@@ -32,7 +32,8 @@ function twoInOneEpoch({ controllers }: ClusterState): Where | null {
  */
 function zombieWrite(before: ClusterState, after: ClusterState): Where | null {
   if (before.servers === after.servers) return null
-  const [old, now] = [authoritativeTree(before), authoritativeTree(after)]
+  const old = authoritativeTree(before)
+  const now = authoritativeTree(after)
   if (old === now) return null
   const current = Number(old.nodes[paths.controllerEpoch]?.data)
   for (const { partition, leaderEpoch, controllerEpoch } of metadataIn(now).partitions) {

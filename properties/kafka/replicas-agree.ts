@@ -80,7 +80,8 @@ export const highWatermarkNeverFalls = alwaysNext<KafkaCluster>({
   broken(before, after, step) {
     if (before.replicas === after.replicas) return null
     for (const name in after.replicas) {
-      const [was, is] = [before.replicas[name], after.replicas[name]]
+      const was = before.replicas[name]
+      const is = after.replicas[name]
       if (was === is || !is?.leadership) continue
       if (is.highWatermark > is.log.length)
         return { replica: name, highWatermark: is.highWatermark, logEnd: is.log.length }

@@ -16,7 +16,8 @@ export const stoppingBrokersStayOutOfIsrs = alwaysNext<ClusterState>({
   cites: ["kafka.controlled-shutdown", "kafka.isr-eligibility"],
   broken(before, after) {
     if (before.servers === after.servers) return null
-    const [old, now] = [authoritativeTree(before), authoritativeTree(after)]
+    const old = authoritativeTree(before)
+    const now = authoritativeTree(after)
     if (old === now) return null
     const epoch = Number(now.nodes[paths.controllerEpoch]?.data)
     // With `prompt`, one step can end a shutdown and then let the restarted broker join.

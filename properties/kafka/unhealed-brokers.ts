@@ -132,7 +132,8 @@ function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: Stored
  * logs can differ in the records up to that epoch.
  */
 function isInSync(state: KafkaCluster, stored: Stored, leader: BrokerId, broker: BrokerId): boolean {
-  const [replica, leaderReplica] = [copyOf(state, stored, broker), copyOf(state, stored, leader)]
+  const replica = copyOf(state, stored, broker)
+  const leaderReplica = copyOf(state, stored, leader)
   if (!replica || !leaderReplica || !stored.isr.includes(broker) || replica.leaderEpoch !== stored.leaderEpoch)
     return false
   if ((replica.leadership !== null) !== (broker === leader)) return false

@@ -11,7 +11,8 @@ export interface Appended {
  * committed. Its metadata then differs, but not by a decision.
  */
 export function appended(before: KraftCluster, after: KraftCluster): Appended | null {
-  const [was, is] = [before.metadataLog.versions.at(-1), after.metadataLog.versions.at(-1)]
+  const was = before.metadataLog.versions.at(-1)
+  const is = after.metadataLog.versions.at(-1)
   if (!was || !is || was.metadata === is.metadata) return null
   if (was.offset > before.metadataLog.committed && before.controller.epoch !== after.controller.epoch) return null
   return { was: was.metadata, is: is.metadata }

@@ -33,7 +33,8 @@ const epochIsSkipped = sometimes<KraftCluster>({
   reached: (before, after) =>
     before.replicas !== after.replicas &&
     Object.keys(after.replicas).some((name) => {
-      const [was, is] = [before.replicas[name], after.replicas[name]]
+      const was = before.replicas[name]
+      const is = after.replicas[name]
       return was?.leadership && is?.leadership ? is.leaderEpoch > was.leaderEpoch + 1 : false
     }),
 })

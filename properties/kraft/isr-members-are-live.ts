@@ -46,7 +46,8 @@ function isUncleanCancellation(
   partition: string,
   isUncleanByDefault: boolean,
 ): boolean {
-  const [before, after] = [was.partitions[partition], is.partitions[partition]]
+  const before = was.partitions[partition]
+  const after = is.partitions[partition]
   if (action !== "CancelReassignment" || !before || !after) return false
   if (!(was.topics[topicOf(partition)]?.uncleanElection ?? isUncleanByDefault)) return false
   return before.isr.every((one) => before.adding.includes(one)) && after.isr.every((one) => one === after.replicas[0])

@@ -12,11 +12,13 @@ export const registrationsLast = alwaysNext<KraftCluster>({
     const was = state.metadataLog.versions.at(-1)?.metadata.brokers
     const is = next.metadataLog.versions.at(-1)?.metadata.brokers
     if (was === is || !was || !is) return null
-    const [brokers, later] = [state.brokers, next.brokers]
+    const brokers = state.brokers
+    const later = next.brokers
     // A new controller can lack the record that unfenced a broker. In 4.0 it gives that broker a session without a heartbeat.
     const heard = appended(state, next) === null ? [] : next.controller.sessions
     for (const id of Object.keys(was).map(Number)) {
-      const [before, after] = [was[id], is[id]]
+      const before = was[id]
+      const after = is[id]
       const runs =
         brokers[id]?.status === "up" && later[id]?.status === "up" && brokers[id].brokerEpoch === before?.epoch
       if (!runs || !before || !after) continue

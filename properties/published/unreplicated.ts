@@ -22,7 +22,8 @@ function missingIn(state: PublishedState, leader: number, isr: readonly number[]
   for (const replica of isr) {
     const other = replicaIn(state, replica).log
     for (let offset = 0; offset < highWatermark; offset += 1) {
-      const [ours, theirs] = [log[offset], other[offset]]
+      const ours = log[offset]
+      const theirs = other[offset]
       if (!isSameEntry(ours, theirs))
         return { leader, highWatermark, replica, offset, leaderHas: ours ?? null, replicaHas: theirs ?? null }
     }

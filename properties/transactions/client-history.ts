@@ -77,7 +77,8 @@ function eventsOf(transactions: Transactions, before: Transactional, step: Finer
   const { after } = step
   return [
     ...transactions.producers.flatMap((producer) => {
-      const [was, is] = [writeOf(before, producer), writeOf(after, producer)]
+      const was = writeOf(before, producer)
+      const is = writeOf(after, producer)
       // An offset commit has no sequence number, so each copy counts as a request of its own.
       const isRepeated = was?.f === "commit-offsets" && isStepOf(producer, "RepeatRequest", step)
       const hasChanged = isRepeated || !sameData(was, is)
@@ -114,7 +115,8 @@ function transactionEvents(producer: ProducerNumber, before: Transactional, afte
   return Object.entries(after.history.begun).flatMap(([number, is]) => {
     if (is.producer !== producer) return []
     const was = before.history.begun[Number(number)]
-    const [called, hadSucceeded] = [was?.called ?? null, was?.hasSucceeded ?? false]
+    const called = was?.called ?? null
+    const hadSucceeded = was?.hasSucceeded ?? false
     const fails = after.producers[producer]?.status === "failed" && before.producers[producer]?.transaction
     const error = after.history.producerErrors[producer]
     return those(

@@ -16,7 +16,8 @@ function reached(play: (run: TransactionRun) => TransactionRun, rules = {}) {
     .map(({ name }) => name)
 }
 
-const [committed, aborted] = ["a-transaction-is-committed", "a-transaction-is-aborted"]
+const committed = "a-transaction-is-committed"
+const aborted = "a-transaction-is-aborted"
 
 test("an undisturbed transaction reaches only the goal of its result", () => {
   expect(reached((run) => run.begin(1, both).settle("HandleEndTxn"))).toEqual([])

@@ -43,7 +43,8 @@ const isOfEpoch = (one: Pick<Marker, "producerId" | "producerEpoch">, { producer
 
 const hasRepeatedMarker = (entries: Entries): boolean =>
   entries.some((entry, offset) => {
-    const [marker, previous] = [entry?.content, entries[offset - 1]?.content]
+    const marker = entry?.content
+    const previous = entries[offset - 1]?.content
     if (marker?.kind !== "marker" || previous?.kind !== "marker") return false
     return isOfEpoch(previous, marker) && previous.result === marker.result
   })

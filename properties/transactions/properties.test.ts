@@ -7,7 +7,8 @@ import { TransactionRun } from "../../test/drivers/transactions.ts"
 import { transactionProperties } from "./index.ts"
 import { replicaNotices } from "./notices.ts"
 
-const [data, stateLog] = ["orders-0", "__transaction_state-0"]
+const data = "orders-0"
+const stateLog = "__transaction_state-0"
 const transactions = oneLogTransactions(oneLogConfig.parse({}))
 const noStep = { action: "", choice: null }
 

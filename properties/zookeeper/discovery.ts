@@ -13,7 +13,9 @@ export const epochsArePromisedOnce = alwaysNext<ZooKeeperState>({
   broken(before, after) {
     if (before.peers === after.peers) return null
     for (const server of Object.keys(after.peers).map(Number)) {
-      const [was, is, leader] = [before.servers[server], after.servers[server], after.peers[server]?.leader]
+      const was = before.servers[server]
+      const is = after.servers[server]
+      const leader = after.peers[server]?.leader
       if (!was?.up || !is?.up || is.acceptedEpoch > was.acceptedEpoch) continue
       const promises = (state: ZooKeeperState): boolean =>
         leader != null &&
@@ -33,7 +35,8 @@ export const epochsBeginWithAMajority = alwaysNext<ZooKeeperState>({
   broken(before, after) {
     if (before.peers === after.peers) return null
     for (const leader of Object.keys(after.peers).map(Number)) {
-      const [was, is] = [before.peers[leader], after.peers[leader]]
+      const was = before.peers[leader]
+      const is = after.peers[leader]
       if (was?.state !== "leading" || was.phase !== "discovery" || is?.state !== "leading") continue
       const longer = longerHistory(before, after, leader)
       if (longer !== null) return longer

@@ -17,7 +17,8 @@ export const leadersAreJoinedWhenHeard = alwaysNext<ZooKeeperState>({
     if (before.peers === after.peers) return null
     const told = notificationReceivedIn(before, step)
     if (told === null || told.state !== "leading" || told.vote.leader !== told.from) return null
-    const [was, is] = [before.peers[told.to], after.peers[told.to]]
+    const was = before.peers[told.to]
+    const is = after.peers[told.to]
     if (was?.state !== "looking" || is?.state !== "looking" || was.election.isDecided) return null
     const { round, received } = is.election
     if (told.round !== round) return null

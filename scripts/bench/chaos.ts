@@ -22,7 +22,8 @@ const {
     checks: { type: "string", default: "5" },
   },
 })
-const [seed, checks] = [Number(values.seed), Number(values.checks)]
+const seed = Number(values.seed)
+const checks = Number(values.checks)
 
 function told(name: string, report: ChaosReport): ChaosReport {
   console.error([`# ${name}`, ...chaosLines(report)].join("\n"))

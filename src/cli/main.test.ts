@@ -29,7 +29,8 @@ describe("check", () => {
   })
 
   test("with --json prints one document, the same for the same seed but for the seconds", () => {
-    const [first, second] = [run("check", "--json"), run("check", "--json")]
+    const first = run("check", "--json")
+    const second = run("check", "--json")
     expect(JSON.parse(first.out)).toMatchObject({
       verdict: "passed",
       engine: "random",
@@ -138,7 +139,8 @@ describe("check", () => {
   })
 
   test("healing that is not checked to the end is reported, with what was proved without it", () => {
-    let [isJudging, time] = [false, 0]
+    let isJudging = false
+    let time = 0
     const now = () => {
       time += 11
       return time

@@ -55,7 +55,8 @@ function takeOver(draft: object, result: object): boolean {
     throw new TypeError("it returned a promise; steps are synchronous, so the effect must not be async")
   }
   if (!isPlainRecord(result)) return false
-  const [wanted, given] = [Object.keys(draft), Object.keys(result)]
+  const wanted = Object.keys(draft)
+  const given = Object.keys(result)
   const missing = wanted.filter((key) => !given.includes(key))
   const unknown = given.filter((key) => !wanted.includes(key))
   if (given.length === 0 || (missing.length > 0 && unknown.length > 0)) return false

@@ -17,7 +17,8 @@ const step = (name: string, by: number, more: Partial<Action<State>> = {}): Acti
     ...more,
   })
 
-const [add, double] = [step("Add", 1, { spends: "adds" }), step("Double", 2)]
+const add = step("Add", 1, { spends: "adds" })
+const double = step("Double", 2)
 const modelOf = (...actions: Action<State>[]): Model<State> => ({
   name: "counter",
   initial: { count: 0, budgets: { adds: 2, fires: 0 } },

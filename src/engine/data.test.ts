@@ -18,7 +18,8 @@ test("freezing ends where parts are shared or contain themselves", () => {
 })
 
 test("freezing leaves alone what is no plain data", () => {
-  const [bytes, names] = [new Uint8Array(2), new Map([["a", 1]])]
+  const bytes = new Uint8Array(2)
+  const names = new Map([["a", 1]])
   expect(frozen({ bytes, names })).toEqual({ bytes, names })
   expect([bytes, names].some(Object.isFrozen)).toBe(false)
 })

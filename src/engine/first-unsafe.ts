@@ -15,7 +15,8 @@ export function firstUnsafe<S extends object>(
 ): Violation | undefined {
   let state = initialState(model)
   for (const [index, written] of steps.entries()) {
-    const [before, step] = [state, findStep(model, state, written)]
+    const before = state
+    const step = findStep(model, state, written)
     if (step === undefined) break
     state = take(before, step)
     const broken = judge.ofStep(before, state, step)

@@ -39,7 +39,8 @@ describe("a bug in our drafts, which lose the parts that an effect has changed b
   })
   const said = { name: "logged", says: "Each term is in the log" }
   const broken = ({ node }: State) => (node.log.length === node.term ? null : {})
-  const [logged, loggedInTheEnd] = [always({ ...said, broken }), afterHealing({ ...said, broken })]
+  const logged = always({ ...said, broken })
+  const loggedInTheEnd = afterHealing({ ...said, broken })
 
   test.each<[string, (fresh: Model<State>) => unknown]>([
     ["replay", (fresh) => replay(fresh, [step])],

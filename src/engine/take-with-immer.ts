@@ -48,7 +48,8 @@ export function takeWithImmer<S extends object>(state: S, step: EnabledStep<S>):
 function difference(immers: unknown, ours: unknown, path: readonly string[]): string {
   if (isObject(immers) && isObject(ours))
     for (const key of Object.keys({ ...immers, ...ours })) {
-      const [one, other] = [Reflect.get(immers, key), Reflect.get(ours, key)]
+      const one = Reflect.get(immers, key)
+      const other = Reflect.get(ours, key)
       if (!sameData(one, other)) return difference(one, other, [...path, key])
     }
   return `${path.join(".")} is ${dataText(immers)} with immer, and ${dataText(ours)} with the drafts of Quorate`

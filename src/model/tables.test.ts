@@ -8,13 +8,16 @@ test("a layered table has the same entries and changes as a plain one, in all it
     fc.option(fc.nat(2), { nil: undefined }),
   )
   const property = fc.property(fc.array(fc.array(change, { minLength: 10 }), { minLength: 8 }), (steps) => {
-    let [plain, table] = [{} as Record<string, number>, layered<number>({})]
+    let plain = {} as Record<string, number>
+    let table = layered<number>({})
     for (const values of steps) {
-      const [nextPlain, next] = [withValues(plain, values), withValues(table, values)]
+      const nextPlain = withValues(plain, values)
+      const next = withValues(table, values)
       const differing = Object.keys({ ...plain, ...nextPlain }).filter((key) => plain[key] !== nextPlain[key])
       expect(changedKeys(table, next).toSorted()).toEqual(differing.sort())
       expect([{ ...table }, { ...mapValues(next, String) }]).toEqual([plain, mapValues(nextPlain, String)])
-      ;[plain, table] = [nextPlain, next]
+      plain = nextPlain
+      table = next
     }
   })
   fc.assert(property, { seed: 1, numRuns: 5 })

@@ -41,7 +41,8 @@ export function WaitingLines({ lanes, step }: { readonly lanes: readonly string[
       {step.waiting?.map((track) => line(track, 0, "100%"))}
       {step.arrows.map(({ from, to, late }, index) => {
         if (late === undefined) return null
-        const [track, y] = [{ from, to, slot: late.slot }, padding + heightOf(index)]
+        const track = { from, to, slot: late.slot }
+        const y = padding + heightOf(index)
         return late.end === "sent" ? line(track, y, "100%") : line(track, 0, y)
       })}
     </svg>

@@ -112,7 +112,8 @@ test("nothing in a history becomes markup or a script", async () => {
     { process: value, type: "ok", f: "produce", offset: 0 },
     { type: "note", text: value },
   ]
-  const [history, file] = [join(folder, "hostile.ndjson"), join(folder, "hostile.html")]
+  const history = join(folder, "hostile.ndjson")
+  const file = join(folder, "hostile.html")
   writeFileSync(history, lines.map((line) => JSON.stringify(line)).join("\n"))
   expect(quorate(packageRoot, ["judge", history, "--html", file]).code).toBe(0)
   await reading(file, async (page) => {

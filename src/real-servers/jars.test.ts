@@ -43,7 +43,8 @@ test("a download is announced, checks checksums, replaces an empty folder, and h
   const said: string[] = []
 
   const ask = () => jarsOf("kafka-4.4.0", (line) => said.push(line))
-  const [first, second] = [await ask(), await ask()]
+  const first = await ask()
+  const second = await ask()
 
   expect([first?.folder, second]).toEqual([join(folder, "cache/kafka-4.4.0"), first])
   expect(said).toEqual([expect.stringContaining("Downloading kafka-4.4.0")])

@@ -47,7 +47,8 @@ export async function format(
 export function replaceDisk(data: string): string {
   const formatted = ["meta.properties", "bootstrap.checkpoint"]
   for (const file of readdirSync(data)) if (!formatted.includes(file)) rmSync(join(data, file), { recursive: true })
-  const [meta, id] = [join(data, "meta.properties"), newId()]
+  const meta = join(data, "meta.properties")
+  const id = newId()
   writeFileSync(meta, readFileSync(meta, "utf8").replace(/^directory\.id=.*$/m, `directory.id=${id}`))
   return id
 }

@@ -65,7 +65,8 @@ export class Exchange {
   }
 
   #caught(response: MessageFields | undefined): Caught {
-    const [received, at] = [this.#received, this.#at]
+    const received = this.#received
+    const at = this.#at
     const { server, broker, clientId, isOpen } = at
     const { listener, lose } = this.#line
     const { api, request: body } = received

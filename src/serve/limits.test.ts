@@ -82,7 +82,8 @@ test.each([
   ["0000000a03e7000000000001ffff", "key 999"],
 ])("the bytes %s close only their own connection", async (hex, reason) => {
   const { dial, write, lines } = await served()
-  const [bad, other] = [dial(), dial()]
+  const bad = dial()
+  const other = dial()
   bad.resume().write(Buffer.from(hex, "hex"))
   await once(bad, "close")
   expect([await write("a"), other.destroyed, lines]).toEqual([0, false, [expect.stringContaining(reason)]])

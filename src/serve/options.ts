@@ -1,7 +1,9 @@
 import { z } from "zod"
 
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
-const [port, count, name] = [z.int().min(0).max(65535), z.int().min(1), z.string().min(1)]
+const port = z.int().min(0).max(65535)
+const count = z.int().min(1)
+const name = z.string().min(1)
 const topic = z.strictObject({ partitions: count, replicationFactor: count, settings: values }).partial()
 
 export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const

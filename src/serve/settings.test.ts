@@ -7,7 +7,9 @@ import { mistakeInValue } from "./settings/values.ts"
 import { effectiveSettings, Settings } from "./settings.ts"
 import type { ClusterOptions } from "./types.ts"
 
-const [topic, broker, group] = [2, 4, 32]
+const topic = 2
+const broker = 4
+const group = 32
 
 async function administered(options?: ClusterOptions) {
   const started = await served(options)

@@ -69,7 +69,9 @@ export class Store {
     const entry = log[offset]
     const batch = entry && this.#batches.get(entry.value)
     invariant(entry && batch, "a log names a batch that is not stored")
-    const [first, { epoch, value }, { count, maxTimestamp, size }] = [offset - (entry.offsetDelta ?? 0), entry, batch]
+    const first = offset - (entry.offsetDelta ?? 0)
+    const { epoch, value } = entry
+    const { count, maxTimestamp, size } = batch
     return { bytes: placeBatch(batch.bytes, first, epoch), count, maxTimestamp, size, first, epoch, value }
   }
 

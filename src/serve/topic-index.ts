@@ -27,7 +27,8 @@ class TopicIndex {
     const names = new Set(metadataDelta(this.#metadata, metadata).partitions.map(topicOf))
     this.#metadata = metadata
     for (const name of names) {
-      const [known, id] = [this.byName.get(name), metadata.topics[name]?.topicId]
+      const known = this.byName.get(name)
+      const id = metadata.topics[name]?.topicId
       this.partitionCount -= known?.partitions.length ?? 0
       if (known && known.id !== id) this.#remove(known)
       if (id === undefined) continue

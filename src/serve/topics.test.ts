@@ -50,7 +50,8 @@ test.each(["toString", "__proto__"])("a topic can be named %s", async (name) => 
 
 test("a repeated name, a reserved name and a stray cursor are invalid requests", async () => {
   const { call } = await served()
-  const [invalid, more] = [[{ errorCode: errorCode("INVALID_REQUEST") }], { name: "orders", count: 2 }]
+  const invalid = [{ errorCode: errorCode("INVALID_REQUEST") }]
+  const more = { name: "orders", count: 2 }
   expect(await call(1, "DeleteTopics", { topicNames: ["orders", "orders"] })).toMatchObject({ responses: invalid })
   expect(await call(1, "CreatePartitions", { topics: [more, more] })).toMatchObject({ results: invalid })
   expect(await call(1, "CreateTopics", { topics: [{ name: "__cluster_metadata" }] })).toMatchObject({ topics: invalid })

@@ -34,7 +34,8 @@ function decodeAs(encoding: Encoding, bytes: Uint8Array): string | null {
 
 /** Where a text stops being UTF-8. */
 function firstOther(bytes: Uint8Array): Decoded {
-  let [line, start] = [1, 0]
+  let line = 1
+  let start = 0
   for (;;) {
     const end = bytes.indexOf(0x0a, start) + 1
     const part = end === 0 ? bytes.subarray(start) : bytes.subarray(start, end)
@@ -42,7 +43,8 @@ function firstOther(bytes: Uint8Array): Decoded {
       const column = new TextDecoder().decode(part).indexOf("\ufffd") + 1
       return refused("found a character of another encoding; save the file as UTF-8", line, Math.max(column, 1))
     }
-    ;[line, start] = [line + 1, end]
+    line = line + 1
+    start = end
   }
 }
 

@@ -3,7 +3,8 @@ const longest = 200
 
 /** How many letters must be added, removed or changed to turn one name into the other (Levenshtein). */
 export function distance(left: string, right: string): number {
-  const [a, b] = [left.slice(0, longest), right.slice(0, longest)]
+  const a = left.slice(0, longest)
+  const b = right.slice(0, longest)
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i += 1) {
     const row = [i]

@@ -27,7 +27,8 @@ function plain(passwords: Passwords): SaslStep {
 
 /** RFC 5802, without channel binding. */
 function scram(hash: ScramHash, passwords: Passwords): SaslStep {
-  const [salt, iterations] = [randomBytes(18).toString("base64"), 4096]
+  const salt = randomBytes(18).toString("base64")
+  const iterations = 4096
   const keys = new Map<string, Buffer>()
   const keyOf = (password: string): Buffer =>
     cached(keys, password, () => saltedPassword(hash, password, { salt, iterations }))

@@ -132,7 +132,9 @@ export class Tree {
   }
 
   #newNode(given: Buffer | null, creator: bigint, isEphemeral: boolean): Node {
-    const [zxid, time, data] = [this.zxid, this.#time, this.#stored(given)]
+    const zxid = this.zxid
+    const time = this.#time
+    const data = this.#stored(given)
     const counts = { version: Number(this.#has("begins versions at 1")), creates: 0, deletes: 0 }
     const stamps = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time }
     return { data, firstData: data, creator, isEphemeral, ...counts, ...stamps }

@@ -46,7 +46,9 @@ export class Visitor implements Context {
   handshake(from: JuteReader): Buffer {
     const { has, sessions } = this.#world
     from.bytes(12) // the protocol, and the last zxid
-    const [timeout, wanted, given] = [from.int(), from.bigint(), from.text()]
+    const timeout = from.int()
+    const wanted = from.bigint()
+    const given = from.text()
     const id = wanted || BigInt(sessions.size + 1)
     const password = `password ${id}`.padEnd(16)
     const isOpen = sessions.get(id) === true || has("resumes closed sessions")
@@ -77,7 +79,8 @@ export class Visitor implements Context {
   #answer(message: Buffer): Buffer {
     const { has, tree } = this
     const from = new JuteReader(message)
-    const [xid, type] = [from.int(), from.int()]
+    const xid = from.int()
+    const type = from.int()
     const isFree =
       type === opcodes.delete
         ? has("takes no zxid for a delete")

@@ -104,7 +104,8 @@ export function multi(context: Context, from: JuteReader): Buffer {
 function failsAlone(tree: Tree, { run }: Part): boolean {
   const before = new Map(tree.nodes)
   const result = attempt(run)
-  ;[tree.nodes, tree.changes] = [before, []]
+  tree.nodes = before
+  tree.changes = []
   return typeof result === "number"
 }
 

@@ -63,7 +63,8 @@ function withExports<Result>(
 /** All exports with their fields, to any depth. A declaration has its fields at the shortest path that leads to it. */
 export const exportedTypes = (root: string): Tree =>
   withExports(root, (exported, below) => {
-    const [whole, seen] = [{}, new Set<unknown>()]
+    const whole = {}
+    const seen = new Set<unknown>()
     const keyOf = (type: Type): unknown => {
       const symbol = type.getSymbol()
       return symbol?.declarations.some(({ path }) => !path.includes("/node_modules/")) ? symbol : type.id

@@ -64,7 +64,8 @@ test.each([
 
 /** The imports that are part of a cycle, or lead from one cycle to another. */
 function inCycles(all: readonly Import[]): readonly Import[] {
-  const [importing, imported] = [new Set(all.map(([from]) => from)), new Set(all.map(([, to]) => to))]
+  const importing = new Set(all.map(([from]) => from))
+  const imported = new Set(all.map(([, to]) => to))
   const left = all.filter(([from, to]) => imported.has(from) && importing.has(to))
   return left.length === all.length ? all : inCycles(left)
 }

@@ -140,7 +140,8 @@ async function readFrom(run: Compacted, fetchOffset: number): Promise<void> {
 /** Both servers roll the active segment and make one pass. Kafka makes none without a dirty segment, so the step then does nothing. */
 const compact = step(4, {}, async (run: Compacted) => {
   const { pair, name, segments } = run
-  const [logEnd, lastStable] = [await latestOffset(run, 0), await latestOffset(run, 1)]
+  const logEnd = await latestOffset(run, 0)
+  const lastStable = await latestOffset(run, 1)
   const cleanable = [...segments, logEnd].findLast((base) => base <= lastStable) ?? 0
   if (cleanable <= run.cleanedTo) return
   pair.cluster.compact(name)

@@ -51,7 +51,8 @@ export async function startGroupStages(attempt: Pick<Attempt, "release" | "class
   createInterface(java.stdout).on("line", (line) => listeners.get(line.split(" ")[1])?.(line.split(" ").slice(2)))
 
   function start(group: string, say: Attempt["say"], name: string, settings: readonly Settings[]): Member {
-    const [owned, events] = [new Set<string>(), [] as string[]]
+    const owned = new Set<string>()
+    const events = [] as string[]
     const tell = (command: string): void => void java.stdin.write(`${group}/${name} ${command}\n`)
     listeners.set(`${group}/${name}`, ([event = "", ...about]) => {
       events.push([event, ...about].join(" "))

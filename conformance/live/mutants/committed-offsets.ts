@@ -18,7 +18,8 @@ const storing = (change: (one: ReturnType<typeof committed>[number]) => object) 
 /** The hooks of a server that returns the last commit of a group whenever the broker has none. */
 function remembering(isKept: (deleted: ReadonlySet<string>, group: string) => boolean): WrongServer["hooks"] {
   return () => {
-    const [offsets, deleted] = [new Map<string, bigint>(), new Set<string>()]
+    const offsets = new Map<string, bigint>()
+    const deleted = new Set<string>()
     return {
       OffsetCommit: editRequest((request) => {
         for (const one of committed(request))

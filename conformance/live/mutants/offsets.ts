@@ -3,7 +3,9 @@ import { listed, sought, swapError } from "./log-hooks.ts"
 
 type Part = Answer<"ListOffsets">["topics"][number]["partitions"][number]
 
-const [latest, earliest, largestTime] = [-1, -2, -3]
+const latest = -1
+const earliest = -2
+const largestTime = -3
 
 /** Changes the answers to those requests whose time passes a test. */
 const withOffsets = (isMeant: (time: number) => boolean, change: (part: Part) => Partial<Part>) => (): Hooks => ({

@@ -37,7 +37,8 @@ const {
   allowPositionals: true,
   options: { seed: { type: "string", default: "1" }, count: { type: "string", default: "1" } },
 })
-const [first, count] = [Number(values.seed), Number(values.count)]
+const first = Number(values.seed)
+const count = Number(values.count)
 if ((system !== "kafka" && system !== "zookeeper") || !Number.isInteger(first) || !(count >= 1)) {
   process.stderr.write(`${usage}\n`)
   process.exit(64)

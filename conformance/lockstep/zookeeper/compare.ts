@@ -21,7 +21,8 @@ export interface EnsembleComparison {
  * The model has no sizes, so it keeps the states after both, as long as they agree with the recording.
  */
 export function compareEnsemble(tape: EnsembleTape, rules: Rules = {}): EnsembleComparison {
-  const [sendsLog, sendsTree] = [modelFor(tape, rules), modelFor(tape, { logOnDisk: "tooLarge", ...rules })]
+  const sendsLog = modelFor(tape, rules)
+  const sendsTree = modelFor(tape, { logOnDisk: "tooLarge", ...rules })
   let states = [initialState(sendsLog)]
   for (const [round, real] of tape.rounds.entries()) {
     const tried = states.flatMap((state) => [

@@ -10,7 +10,8 @@ export type Paths = Readonly<Record<"root" | "a" | "b" | "deep", string>>
 type Script = (client: Client, paths: Paths, server: Transcript) => Promise<unknown>
 
 const [ephemeral, sequential] = [true, true] as const
-const [persistent, recursive] = [0, 1]
+const persistent = 0
+const recursive = 1
 const container = 4
 
 const untilGone = ({ connection }: Client, path: string): Promise<boolean> =>

@@ -27,7 +27,8 @@ export const quorumEpochsNeverFall = alwaysNext<KraftCluster>({
   broken({ quorum: before }, { quorum: after }) {
     if (before === after) return null
     const id = Object.keys(after).find((one) => {
-      const [was, is] = [before[Number(one)], after[Number(one)]]
+      const was = before[Number(one)]
+      const is = after[Number(one)]
       // With another directory id, it is another member of the quorum.
       return (is?.epoch ?? 0) < (was?.epoch ?? 0) && is?.directory === was?.directory
     })
@@ -75,7 +76,8 @@ export const resignedLeadersAreForgotten = alwaysNext<KraftCluster>({
   broken(before, after, { action, choice }) {
     if (action !== "RequestVote") return null
     const { from, to } = choice as { readonly from: number; readonly to: number }
-    const [asking, asked] = [before.quorum[from], before.quorum[to]]
+    const asking = before.quorum[from]
+    const asked = before.quorum[to]
     if (asking?.role !== "prospective") return null
     const isRefused = after.quorum[from]?.refusals.includes(to) === true && !asking.refusals.includes(to)
     const { leader = null, epoch } = asked ?? {}

@@ -11,7 +11,8 @@ export const rolesChangeAsAllowed = alwaysNext<KraftCluster>({
   broken({ quorum: before }, { quorum: after }, step) {
     if (before === after) return null
     for (const id of Object.keys(after).map(Number)) {
-      const [was, is] = [before[id], after[id]]
+      const was = before[id]
+      const is = after[id]
       if (was === is || !was || !is || was.epoch !== is.epoch) continue
       // An empty disk has epoch 0 and no vote. With prompt elections, the same step brings it back to the leader's epoch.
       if (step.action === "RestartControllerWithoutDisk" && (step.choice as { readonly voter: VoterId }).voter === id)
@@ -36,7 +37,9 @@ export const votesStayInTheirEpoch = alwaysNext<KraftCluster>({
   broken({ quorum: before }, { quorum: after }, { action, choice }) {
     if (action !== "RequestVote") return null
     const { from, to } = choice as { readonly from: VoterId; readonly to: VoterId }
-    const [was, is, asked] = [before[from], after[from], before[to]]
+    const was = before[from]
+    const is = after[from]
+    const asked = before[to]
     if (!was || !is || !asked || asked.epoch <= was.epoch) return null
     const hasWon = is.role !== was.role && (is.role === "candidate" || is.role === "leader")
     return hasWon || is.votes.includes(to)
@@ -52,7 +55,8 @@ export const onlyVotersStand = alwaysNext<KraftCluster>({
   broken(before, after) {
     if (before.quorum === after.quorum) return null
     for (const id of Object.keys(after.quorum).map(Number)) {
-      const [was, is] = [before.quorum[id], after.quorum[id]]
+      const was = before.quorum[id]
+      const is = after.quorum[id]
       if (was === is || !was || !is) continue
       if (!isStanding(is)) {
         if (is.votes.length > 0) return { controller: id, role: is.role, votes: is.votes }

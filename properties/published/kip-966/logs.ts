@@ -11,7 +11,8 @@ export const logMatching = alwaysForEach<Kip966State, Pair>({
   cites: ["published.kip-966-log-matching"],
   each: (state) => unorderedPairs(brokersOf(state)),
   broken(state, { one, other }) {
-    const [a, b] = [brokerIn(state, one), brokerIn(state, other)]
+    const a = brokerIn(state, one)
+    const b = brokerIn(state, other)
     const committed = Math.min(a.hwm, b.hwm) - 1
     const index = a.log
       .slice(0, committed)

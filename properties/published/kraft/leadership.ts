@@ -10,7 +10,8 @@ export const neverTwoLeadersInSameEpoch = alwaysForEach<KraftState, Pair>({
   cites: ["published.kraft-never-two-leaders"],
   each: pairsOf,
   broken(state, { one, other }) {
-    const [a, b] = [serverIn(state, one), serverIn(state, other)]
+    const a = serverIn(state, one)
+    const b = serverIn(state, other)
     if (a.leader === null || b.leader === null || a.leader === b.leader || a.currentEpoch !== b.currentEpoch)
       return null
     return { epoch: a.currentEpoch, leaders: [a.leader, b.leader] }

@@ -27,7 +27,8 @@ export const noLogDivergence = alwaysForEach<KraftState, Pair>({
   cites: ["published.kraft-no-log-divergence"],
   each: pairsOf,
   broken(state, { one, other }) {
-    const [a, b] = [serverIn(state, one), serverIn(state, other)]
+    const a = serverIn(state, one)
+    const b = serverIn(state, other)
     const common = Math.min(a.highWatermark, b.highWatermark)
     const offset = Array.from({ length: common }, (_, index) => index).find(
       (index) => !isSameEntry(a.log[index], b.log[index]),

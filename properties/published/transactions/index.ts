@@ -17,7 +17,8 @@ export const publishedTxnProperties: readonly Property<TxnState>[] = [
     cites: ["published.transactions-different-producer-epochs"],
     each: ({ clients }) => unorderedPairs(idsOf(clients)),
     broken(state, { one, other }) {
-      const [{ pid, epoch }, second] = [clientIn(state, one), clientIn(state, other)]
+      const { pid, epoch } = clientIn(state, one)
+      const second = clientIn(state, other)
       return pid !== -1 && pid === second.pid && epoch === second.epoch ? { clients: [one, other], pid, epoch } : null
     },
   }),
@@ -27,7 +28,8 @@ export const publishedTxnProperties: readonly Property<TxnState>[] = [
     cites: ["published.transactions-different-coordinator-epochs"],
     each: ({ brokers }) => unorderedPairs(idsOf(brokers)),
     broken(state, { one, other }) {
-      const [{ leader, epoch }, second] = [brokerIn(state, one), brokerIn(state, other)]
+      const { leader, epoch } = brokerIn(state, one)
+      const second = brokerIn(state, other)
       return leader === one && second.leader === other && epoch === second.epoch
         ? { brokers: [one, other], epoch }
         : null

@@ -13,11 +13,13 @@ export const prefixConsistency = alwaysForEach<ZabState, Pair>({
   cites: ["published.zab-prefix-consistency"],
   each: (state) => [...serversOf(state).map((one) => ({ one, other: one })), ...unorderedPairsOf(state)],
   broken(state, { one, other }) {
-    const [a, b] = [serverIn(state, one), serverIn(state, other)]
+    const a = serverIn(state, one)
+    const b = serverIn(state, other)
     const common = Math.min(a.lastCommitted.index, b.lastCommitted.index)
     if (common < 0) return { servers: [one, other], committed: common }
     for (let index = 0; index < common; index += 1) {
-      const [ours, theirs] = [a.history[index], b.history[index]]
+      const ours = a.history[index]
+      const theirs = b.history[index]
       if (!isSameTxn(ours, theirs))
         return { servers: [one, other], index: index + 1, has: [ours?.zxid ?? null, theirs?.zxid ?? null] }
     }
@@ -49,7 +51,8 @@ export const agreement = alwaysForEach<ZabState, Pair>({
   each: unorderedPairsOf,
   broken(state, { one, other }) {
     if (serverIn(state, one).state !== "FOLLOWING" || serverIn(state, other).state !== "FOLLOWING") return null
-    const [ours, theirs] = [deliveredBy(state, one), deliveredBy(state, other)]
+    const ours = deliveredBy(state, one)
+    const theirs = deliveredBy(state, other)
     const a = ours.find((txn) => positionOf(theirs, txn) < 0)
     const b = theirs.find((txn) => positionOf(ours, txn) < 0)
     return a === undefined || b === undefined ? null : { followers: [one, other], zxids: [a.zxid, b.zxid] }
@@ -64,7 +67,8 @@ export const totalOrder = alwaysForEach<ZabState, Pair>({
   each: pairsOf,
   broken(state, { one, other }) {
     if (serverIn(state, one).lastCommitted.index < 2 || serverIn(state, other).lastCommitted.index < 2) return null
-    const [ours, theirs] = [deliveredBy(state, one), deliveredBy(state, other)]
+    const ours = deliveredBy(state, one)
+    const theirs = deliveredBy(state, other)
     for (const [index, second] of ours.entries()) {
       if (positionOf(theirs, second) < 0) continue
       const first = ours.slice(0, index).find((txn) => !isBefore(theirs, txn, second))

@@ -65,7 +65,8 @@ export const primaryIntegrity = alwaysForEach<ZabState, Pair>({
   cites: ["published.zab-primary-integrity"],
   each: pairsOf,
   broken(state, { one: leader, other: follower }) {
-    const [a, b] = [serverIn(state, leader), serverIn(state, follower)]
+    const a = serverIn(state, leader)
+    const b = serverIn(state, follower)
     const areTogether =
       a.state === "LEADING" &&
       b.state === "FOLLOWING" &&

@@ -84,10 +84,8 @@ function scenarioWith(bug: Bug): Scenario {
   const file = scenarioFile((hasTransactions(bug) ? transactionScenarios : generalScenarios)[bug.model] ?? "").path
   const scenario = readScenario(file, systems, { overrides: overridesOf(rulesOf(bug)) })
   const listed = [...scenario.knownDefects, ...(scenario.unexcusedDefects ?? [])]
-  const [knownDefects, unexcusedDefects] = [
-    listed.filter(({ id }) => id !== bug.id),
-    listed.filter(({ id }) => id === bug.id),
-  ]
+  const knownDefects = listed.filter(({ id }) => id !== bug.id)
+  const unexcusedDefects = listed.filter(({ id }) => id === bug.id)
   return { ...scenario, knownDefects, unexcusedDefects }
 }
 
@@ -157,7 +155,8 @@ function examine(
   // A system without a quorum has only empty jobs in that sweep.
   const jobs = { ...jobListOf(plan), ...(only && { length: 2_000 }) }
   const others: string[] = []
-  let [runs, seconds] = [0, 0]
+  let runs = 0
+  let seconds = 0
 
   function workBeyondOthers(order: JobOrder): JobResult {
     const result = work(order)

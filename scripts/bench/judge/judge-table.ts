@@ -28,7 +28,8 @@ function run(command: Timed): void {
 
 /** Porcupine has no verdict for a history in which nothing succeeded, so there `unreached` counts as `allowed`. */
 function checkVerdicts({ name, verdict, beside }: Comparison, ours: Timed, other: Timed): void {
-  const [found, wanted] = [ours.verdicts.join(), verdict ?? other.verdicts.join()]
+  const found = ours.verdicts.join()
+  const wanted = verdict ?? other.verdicts.join()
   const isRight =
     beside === "Porcupine"
       ? found.replaceAll("unreached", "allowed") === wanted

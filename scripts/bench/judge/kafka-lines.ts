@@ -34,7 +34,8 @@ export function* kafkaLines(load: KafkaLoad): Iterable<object> {
   const producers = upTo(load.producers).map((id) => ({ id, sent: 0, open: [] as Batch[] }))
   const consumers = upTo(3).map((id) => ({ process: `consumer-${id}`, offset: 0 }))
   const numbersIn = ({ first }: Batch): readonly number[] => upTo(batch).map((at) => first + at - 1)
-  let [begun, acknowledged] = [0, 0]
+  let begun = 0
+  let acknowledged = 0
 
   function* fetched(process: string, offset: number, more: object = {}): Iterable<object> {
     const records = log.slice(offset, offset + page).map((value, at) => [offset + at, value])
@@ -77,7 +78,9 @@ export function* kafkaLines(load: KafkaLoad): Iterable<object> {
     }
     const producer = producers[below(producers.length)] as (typeof producers)[number]
     const { id, open } = producer
-    const [step, unwritten, oldest] = [below(3), open.find(({ offset }) => offset === undefined), open[0]]
+    const step = below(3)
+    const unwritten = open.find(({ offset }) => offset === undefined)
+    const oldest = open[0]
     if (step === 0 && begun < operations && open.length < inFlight) yield* sent(producer)
     if (step === 1 && unwritten !== undefined) write(id, unwritten)
     if (step === 2 && oldest?.offset !== undefined) yield* answered(id, open.shift() as Batch, oldest.offset)

@@ -44,7 +44,8 @@ function add(event: Event): void {
 }
 
 const file = openSync(process.argv[2] ?? "", "r")
-const [bytes, decoder] = [Buffer.alloc(2 ** 16), new StringDecoder()]
+const bytes = Buffer.alloc(2 ** 16)
+const decoder = new StringDecoder()
 let rest = ""
 for (let count = readSync(file, bytes); count > 0; count = readSync(file, bytes)) {
   const lines = (rest + decoder.write(bytes.subarray(0, count))).split("\n")

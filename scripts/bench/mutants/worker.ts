@@ -58,7 +58,8 @@ function attempt(search: Search, controls: readonly Control[], mutant: number, t
     return { effect: controls.some(({ ran }) => ran.includes(mutant)) ? "changed no outcome" : "never ran" }
   const trials = trialsOf(search)
   const metIn = new Map<string, number>()
-  let [left, isChanged] = [trialsMax, false]
+  let left = trialsMax
+  let isChanged = false
   try {
     for (const [number, known] of controls.entries()) {
       const corrected = trials.correctedIn(number, metIn)

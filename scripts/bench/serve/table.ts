@@ -66,7 +66,8 @@ async function round(dist: string): Promise<readonly (readonly [number, number])
     const url = `${await once(ours.stdout, "data")}`
     const both = (size: number, batches: number) => [rate(url, size, batches), rate(mock.url, size, batches)] as const
     both(1, 10_000) // warms up
-    const [requests, records] = [both(1, 20_000), both(1000, 500)]
+    const requests = both(1, 20_000)
+    const records = both(1000, 500)
     rate(url, 1, 100_000, "wide")
     return [[first, real], [further, first], requests, records, [1e6 / rate(url, 1, 20_000), 1e6 / requests[0]]]
   } finally {

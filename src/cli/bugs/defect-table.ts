@@ -28,7 +28,8 @@ function cellsOf(defect: Defect, release: Release): readonly string[] {
 /** A row for each bug, below the heading of its harm. */
 function rows(defects: readonly Defect[], release: Release, io: Io): readonly string[] {
   const { strong, faint } = paintFor(io)
-  const [idWidth, fixWidth] = [widest(defects.map(label)), 8]
+  const idWidth = widest(defects.map(label))
+  const fixWidth = 8
   const room = Math.min(100, io.width - idWidth - fixWidth - 8)
   const words = defects.flatMap(({ workaround = "" }) => workaround.split(" "))
   const takesWidth = room - Math.max(Math.floor(room * 0.45), widest(words))

@@ -58,7 +58,9 @@ export class Config {
 
   /** Takes files, a list of records, or a map from topics to either. */
   records(note: Note, path: Path = ["records"]): readonly RecordSet[] {
-    const [given, items, { file, place }] = [this.#at(path), this.#items(path), this.#document]
+    const given = this.#at(path)
+    const items = this.#items(path)
+    const { file, place } = this.#document
     if (given === undefined) return []
     if (isMap(given) && "value" in given) throw this.#unexpected(path, "a file or a list of records")
     if (isMap(given) && path.length === 1)
@@ -72,7 +74,8 @@ export class Config {
   }
 
   #flag(flag: string, kind: { readonly type: string; readonly multiple?: boolean }): unknown {
-    const [given, separator] = [this.#at([flag]), separators[flag]]
+    const given = this.#at([flag])
+    const separator = separators[flag]
     if (kind.type === "boolean") {
       if (typeof given !== "boolean") throw this.#unexpected([flag], "true or false")
       return given

@@ -18,7 +18,8 @@ const report: ChaosReport = {
 }
 
 test.each([false, true])("each failure is saved, and has a replay command and a test case (JSON: %s)", (json) => {
-  const [save, junit] = [temporaryFile("found.json", ""), temporaryFile("junit.xml", "")]
+  const save = temporaryFile("found.json", "")
+  const junit = temporaryFile("junit.xml", "")
   const second = save.replace(".json", "-2.json")
   const request = requestOf(["app"], { input: ["a"], env: ["B={brokers}"], save, junit, json }, expect.fail)
   const lines: string[] = []

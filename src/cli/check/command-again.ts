@@ -42,7 +42,8 @@ export function continueCommand(checked: Checked, file: string, request: Repeate
   const { budget, maxMemory, run } = request
   const { bounds } = checked.report
   const limitOf = (wanted: (typeof bounds)[number]["bound"]) => bounds.find(({ bound }) => bound === wanted)?.limit
-  const [depth, maxStates] = [limitOf("depth"), limitOf("states")]
+  const depth = limitOf("depth")
+  const maxStates = limitOf("states")
   const higher = {
     ...run,
     ...(depth === undefined ? {} : { depth: depth + 1 }),

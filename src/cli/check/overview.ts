@@ -28,7 +28,8 @@ const explainedMax = 3
 
 /** The number of properties that held and of goals that were reached, and the names of the others. */
 function judgedLines(checked: Checked, io: Io): readonly string[] {
-  const [properties, goals] = [checkedProperties(checked), goalsOf(checked)]
+  const properties = checkedProperties(checked)
+  const goals = goalsOf(checked)
   const open = properties.filter(({ verdict }) => !isFine(verdict))
   const missed = goals.filter(({ verdict }) => !isFine(verdict))
   const tallies = [

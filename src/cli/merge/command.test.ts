@@ -14,7 +14,8 @@ const merge = (reports: readonly (string | Uint8Array)[], ...words: readonly str
   quorate(root, ["merge", ...filesOf(reports), ...words])
 const timeless = ({ code, out }: Result) => ({ code, out: out.replace(/"seconds": [\d.]+|[\d.]+\s+s$/m, "") })
 
-const [first, second] = [shard("1/2"), shard("2/2")]
+const first = shard("1/2")
+const second = shard("2/2")
 const interrupted = shard("2/2", [], { isInterrupted: () => true })
 
 test.each([
@@ -32,7 +33,8 @@ test.each([
 
 test("merge needs no scenario file, and reads reports in UTF-16 or formatted again", () => {
   const file = fileIn(root, "own.yaml", "model: jugs\nabout: Krüge.\nconfig: { target: 9 }\nrun: { runs: 50 }\n")
-  const [one, other] = [shard("1/2", [file]), shard("2/2", [file])]
+  const one = shard("1/2", [file])
+  const other = shard("2/2", [file])
   rmSync(file)
   const merged = merge([Buffer.from(`\ufeff${one}`, "utf16le"), JSON.stringify(JSON.parse(other))], "--verbose")
   expect(merged).toMatchObject({ code: 0, out: expect.stringContaining("Krüge.\n  Random runs: 50 runs") })

@@ -35,7 +35,8 @@ export function completeShards(files: readonly string[], version: string): reado
 }
 
 function refuseForeign(shard: ShardFile, first: ShardFile): void {
-  const [found, expected] = [traitsOf(shard), traitsOf(first)]
+  const found = traitsOf(shard)
+  const expected = traitsOf(first)
   const name = [...found.keys(), ...expected.keys()].find((key) => found.get(key) !== expected.get(key))
   if (name === undefined) return
   const difference =

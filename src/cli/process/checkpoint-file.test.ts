@@ -111,7 +111,9 @@ test("a link stays a link", () => {
 test("drafts of processes that were killed are removed, and no others", () => {
   const { path, open, drafts } = place()
   const { pid } = spawnSync(process.execPath, ["--version"])
-  const [killed, running, other] = [`${path}.${pid}.tmp`, `${path}.${process.ppid}.tmp`, `${path}.old.tmp`]
+  const killed = `${path}.${pid}.tmp`
+  const running = `${path}.${process.ppid}.tmp`
+  const other = `${path}.old.tmp`
   for (const draft of [killed, running, other]) writeFileSync(draft, "half")
   open()
   expect([existsSync(killed), drafts().length]).toEqual([false, 2])

@@ -106,7 +106,8 @@ function loaderOf(path: string): Checkpoint["load"] {
 
 /** Removes the drafts of a file that processes left behind when they were killed. They can be as large as the file. */
 function removeDrafts(path: string): void {
-  const [folder, name] = [dirname(path), basename(path)]
+  const folder = dirname(path)
+  const name = basename(path)
   for (const other of readdirSync(folder)) {
     const [, id] = other.startsWith(`${name}.`) ? (/^\.(\d+)\.tmp$/.exec(other.slice(name.length)) ?? []) : []
     if (id !== undefined && !isRunning(Number(id))) rmSync(join(folder, other), { force: true })

@@ -20,7 +20,8 @@ export async function endInTime(
   signal: StopSignal,
   isOver: () => boolean,
 ): Promise<void> {
-  const [start, cpu] = [performance.now(), process.cpuUsage()]
+  const start = performance.now()
+  const cpu = process.cpuUsage()
   const isLate = (): boolean => {
     const { user, system } = process.cpuUsage(cpu)
     return Math.min(performance.now() - start, (user + system) / 1000) > grace

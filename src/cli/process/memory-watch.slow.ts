@@ -14,7 +14,8 @@ test("memory counts as full while a search keeps its rows, but not after it has 
   // The garbage of earlier tests would make room too.
   collectGarbage()
   const rows = Array.from({ length: 300 }, () => newReturnableWords(megabyte / 4).fill(1))
-  const [most, needed] = [memory().used, (rows.length / 2) * megabyte]
+  const most = memory().used
+  const needed = (rows.length / 2) * megabyte
   const hasRoom = (): boolean => {
     const { used, limit } = memory(most, needed)
     expect(limit).toBe(most)

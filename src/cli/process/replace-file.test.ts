@@ -3,7 +3,8 @@ import { replaceFile } from "./replace-file.ts"
 
 /** Replaces a file on a system that rejects it so many times. */
 function replaced(platform: NodeJS.Platform, code: string, refusals: number) {
-  let [attempts, waited] = [0, 0]
+  let attempts = 0
+  let waited = 0
   const rename = (): void => {
     attempts += 1
     if (attempts <= refusals) throw Object.assign(new Error(code), { code })

@@ -99,10 +99,8 @@ test("profiles NAME tells what that release did and no choice has", () => {
     ].join(""),
   )
   const of = (name: string, ...more: readonly string[]): string => quorate(other, ["profiles", name, ...more]).out
-  const [high, burned] = [
-    "LAMP-9 until 3.0.0: It was too high. (lamp.bill)",
-    "LAMP-7 from 2.0.0 until 3.0.0: The cable burned. (lamp.switch)",
-  ]
+  const high = "LAMP-9 until 3.0.0: It was too high. (lamp.bill)"
+  const burned = "LAMP-7 from 2.0.0 until 3.0.0: The cable burned. (lamp.switch)"
   const noTape = "Backed only by its known bugs, so the model may be safer than that release."
   expect(of("lamp-1.0")).toBe(`lamp-1.0, as 1.0.0\n  A lamp.\n  ${noTape}\n  Not in this profile:\n    ${high}`)
   expect(of("lamp-2.0")).toContain(`  Not in this profile:\n    ${burned}\n    ${high}`)

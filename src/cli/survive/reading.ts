@@ -46,7 +46,8 @@ export function readingLines(reading: Reading, showsAll: boolean, io: Io): reado
       ...unusedTexts(reading, limit).flatMap((text) => labelled("Not used", text, io)),
     ]
   }
-  const [whole, short] = [lines(true), lines(showsAll)]
+  const whole = lines(true)
+  const short = lines(showsAll)
   return whole.join() === short.join() ? whole : [...short, ...labelled("", "--all prints the full lists", io)]
 }
 

@@ -20,7 +20,8 @@ beforeAll(async () => {
 afterAll(() => Promise.all([right.close(), wrong.close()]))
 
 test("a broken guarantee fails the test, and the printed commands replay and accept it", async () => {
-  const [cases, junit] = [join(root, "my cases.yaml"), join(root, "results.xml")]
+  const cases = join(root, "my cases.yaml")
+  const junit = join(root, "results.xml")
   const { code, out } = await run([wrong.url, ...briefly, "--save", cases, "--junit", junit])
   expect([code, out]).toEqual([1, expect.stringContaining("\n✗ create-returns-its-path (nodes, guarantee)\n")])
   expect(readFileSync(junit, "utf8")).toMatch(/name="create-returns-its-path".*\n *<failure/)

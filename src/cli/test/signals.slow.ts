@@ -14,7 +14,8 @@ test.each([
   const server = await startFakeZooKeeper()
   onTestFinished(server.close)
   const child = spawn(process.execPath, [bundledCommand(), "test", server.url, "--budget", "10m", "--json"])
-  const [out, closed] = [text(child.stdout), once(child, "close")]
+  const out = text(child.stdout)
+  const closed = once(child, "close")
   await until(() => server.paths().length > 2)
   child.kill(signal)
   expect(await closed).toEqual([code, null])

@@ -100,7 +100,8 @@ function overTenSeeds(side: Side, bug: Bug, watch: Partial<Watch>): Figures["ran
     if (failed === middle) break
     found.sort((a, b) => a.runs - b.runs)
   }
-  const [low, high] = [found[middle - 1], found[middle]]
+  const low = found[middle - 1]
+  const high = found[middle]
   const isKnown = failed < middle && low !== undefined && high !== undefined
   return { medianRuns: isKnown ? (low.runs + high.runs) / 2 : null, quickest: found[0] ?? null }
 }

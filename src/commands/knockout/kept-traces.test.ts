@@ -9,7 +9,8 @@ import { readKeptTraces } from "./kept-traces.ts"
 
 /** The changed rules of a trace with `kafka.fetchAfterDeletion=applied`, as the model was before that choice existed. */
 function changedRulesOf(property: string, ...sets: readonly string[]) {
-  const [written, root] = [toyRoot(), toyRoot()]
+  const written = toyRoot()
+  const root = toyRoot()
   const words = ["check", "smallest", "--property", property, "--trace-dir", written]
   const all = [...sets, "kafka.fetchAfterDeletion=applied", "budgets.cuts=0", "budgets.brokerCrashes=0"].flatMap(
     (set) => ["--set", set],

@@ -44,7 +44,8 @@ export function adviceFor(whole: Layout, kind: Kind, events: number): Advice | n
   const adviceOf = ({ says, changed }: Change, keepsRecords: boolean): Advice => {
     const changedKind = kindOf(changed)
     const after = failures.map((failure) => rowOf(changed, changedKind, failure))
-    const [gains, costs] = [differences(rows, after), differences(after, rows)]
+    const gains = differences(rows, after)
+    const costs = differences(after, rows)
     return { change: says, topics: namesOf(kind.topics), gains, costs, keepsRecords }
   }
   if (losesRecords(layout, kind, events)) {

@@ -83,7 +83,8 @@ function fewestAfter(run: Run, { does, servers }: Incident): number {
 
 /** Of the incidents that do the same to replicas in the same state, the first. */
 function distinct(run: Run, incidents: readonly Incident[]): readonly Incident[] {
-  const [copies, known] = [copiesIn(run), new Set<string>()]
+  const copies = copiesIn(run)
+  const known = new Set<string>()
   return incidents.filter(({ does, losesDisk, servers }) =>
     isNew(known, `${does} ${losesDisk} ${modelIds(run, servers).map((id) => copies[id - 1])}`),
   )
@@ -116,7 +117,8 @@ function copiesIn({ driver, situation: { state, lagging }, replicas: servers }: 
   const ranks = [...epochs].sort((a, b) => a - b)
   const checkpoints = Object.values(state.checkpoints).map((offsets) => offsets[partition])
   return servers.map((server, index) => {
-    const [id, replica] = [index + 1, replicas[index]]
+    const id = index + 1
+    const replica = replicas[index]
     return JSON.stringify([
       [traitsOf(server), isUp(state, id), id === leader, [isr, elr, lagging].map((ids) => ids.includes(id))],
       replica?.log.map((entry) => [entry?.value, ranks.indexOf(entry?.epoch ?? -1)]),

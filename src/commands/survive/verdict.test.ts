@@ -39,9 +39,11 @@ const hidden = "$HIDDEN"
 
 test("a listing that is cut or damaged never turns a failing gate into a passing one", () => {
   const listings = [kcat("3"), orders + described("audit", "min.insync.replicas=2", "1,2,3", "3,1,2/3,1", "2,1,3")]
-  const [given, at] = [{ minInsyncReplicas: 2 }, fc.noBias(fc.nat())]
+  const given = { minInsyncReplicas: 2 }
+  const at = fc.noBias(fc.nat())
   const damages = fc.tuple(fc.constantFrom(...listings), at, fc.nat(3)).map(([text, place, kind]) => {
-    const [lines, end] = [text.split(/^/m), place % text.length]
+    const lines = text.split(/^/m)
+    const end = place % text.length
     const line = place % lines.length
     const shortened = lines.with(line, `${lines[line]?.slice(0, end % 50)}\n`)
     return (

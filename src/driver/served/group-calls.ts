@@ -86,7 +86,8 @@ export class GroupCalls {
   }
 
   #followTopics(broker: BrokerId, shard: GroupShard): void {
-    const [before, { topics }] = [this.#topics.get(shard), this.#host.metadataAt(broker)]
+    const before = this.#topics.get(shard)
+    const { topics } = this.#host.metadataAt(broker)
     this.#topics.set(shard, topics)
     const isDeleted = (topic: string): boolean =>
       !(topic in topics) || (before?.[topic] ?? topics[topic])?.topicId !== topics[topic]?.topicId

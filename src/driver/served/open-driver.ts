@@ -212,7 +212,8 @@ export class OpenDriver extends ClusterView {
     // Also a rejected change of an ISR lets its leader go on.
     for (const { partition } of Object.values(this.#open.state.controllerChannels).flat()) this.#disturb(partition)
     this.#report(this.#control.settle())
-    const [before, after] = [this.#settledMetadata, this.metadata]
+    const before = this.#settledMetadata
+    const after = this.metadata
     this.#settledMetadata = after
     if (before.brokers !== after.brokers) this.#disturb()
     else for (const one of metadataDelta(before, after).partitions) this.#disturb(one)

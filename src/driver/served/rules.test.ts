@@ -25,7 +25,8 @@ test("each choice is listed: in served-choices.txt if a served cluster runs its 
 })
 
 test("the choices without an effect change no run", async () => {
-  const [usual, other] = [rulesWith(), structuredClone(rulesWith())]
+  const usual = rulesWith()
+  const other = structuredClone(rulesWith())
   const parts: Record<string, unknown> = { ...other.cluster, group: other.group, compaction: other.cleaner }
   for (const { id, path, values } of choices)
     if (withoutEffect.has(id)) Object.assign(parts[`${path[0]}`] as object, { [`${path[1]}`]: values.at(-1) })

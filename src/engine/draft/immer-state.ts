@@ -10,7 +10,8 @@ export const immerState: unique symbol = Symbol.for("immer-state") as never
  * it. Our own `original` and `current` always work.
  */
 export function immerStateOf(draft: object): unknown {
-  const [before, now] = [original(draft), current(draft)]
+  const before = original(draft)
+  const now = current(draft)
   const immers = createDraft(before) as Record<PropertyKey, unknown>
   if (now === before) return immers[immerState]
   if (Array.isArray(now)) immers.length = now.length

@@ -117,7 +117,8 @@ export function searchBreadthFirst<S extends object>(
   }
 
   function isOver(): boolean {
-    const [frontier, evaluations] = [distinct - expanded, sumOf(board, "evaluations")]
+    const frontier = distinct - expanded
+    const evaluations = sumOf(board, "evaluations")
     limits.onProgress({ runs: 0, steps: 0, distinct, generated: generated(), depth, frontier, evaluations })
     if (board.isStopping()) bounds.push(hit("stopped"))
     else if (distinct > limits.maxStates) bounds.push(hit("states", limits.maxStates))

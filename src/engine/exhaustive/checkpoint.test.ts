@@ -32,7 +32,8 @@ function killed<S extends object>(model: Model<S>, properties: readonly Property
 }
 
 describe("an interrupted search resumes where it was saved", () => {
-  const [model, properties] = [twoPhase(6), [consistent, someoneCommits]]
+  const model = twoPhase(6)
+  const properties = [consistent, someoneCommits]
   const undisturbed = result(exhaustive(model, properties))
 
   test.each(some([5, 2, 11]))("killed during save %i", (killedAt) => {
@@ -67,7 +68,8 @@ describe("an interrupted search resumes where it was saved", () => {
 })
 
 test("a resumed search finds a violation with the same trace and counts", () => {
-  const [model, properties] = [twoPhase(6, "broken"), [consistent, someoneCommits]]
+  const model = twoPhase(6, "broken")
+  const properties = [consistent, someoneCommits]
   const undisturbed = exhaustive(model, properties)
   const place = killed(model, properties, 4)
   expect(result(exhaustive(model, properties, { checkpoint: place.checkpoint() }))).toEqual(result(undisturbed))
@@ -87,7 +89,8 @@ test("with `all`, violations that were found before the save are reported", () =
 })
 
 describe("a saved search is rejected", () => {
-  const [model, properties] = [twoPhase(4), [consistent]]
+  const model = twoPhase(4)
+  const properties = [consistent]
   const place = memoryPlace()
   exhaustive(model, properties, { checkpoint: place.checkpoint(), of: "4 managers" })
 

@@ -134,7 +134,8 @@ function loadStates<S extends object>(
       const at = index * size
       unpack(layout, words, at + stateHead, row)
       const global = first + index
-      const [parent, ordinal] = [words[at] as number, words[at + 1] as number]
+      const parent = words[at] as number
+      const ordinal = words[at + 1] as number
       const isKnown = row.every((number, slot) => number < (slots[slot] as (typeof slots)[number]).list.length)
       if (!isKnown || (global > 0 && !(parent >= 0 && parent < global))) throw damaged(`state ${global} is damaged`)
       loader.add(global, parent, ordinal, row)

@@ -115,7 +115,8 @@ export class Expander<S extends object> {
     const begin = from.all[transition] as number
     const end = from.all[transition + 1] as number
     const writes = written.all
-    let [low, high] = [rowLow, rowHigh]
+    let low = rowLow
+    let high = rowHigh
     for (let at = begin; at < end; at += 2) {
       const slot = writes[at] as number
       const number = writes[at + 1] as number
@@ -194,7 +195,8 @@ export class Expander<S extends object> {
     const { from, written, stepNumbers } = rowModel.transitions
     const { memo } = rowModel.stepJudge
     const both = this.#both
-    const [begin, end] = [from.all[transition] as number, from.all[transition + 1] as number]
+    const begin = from.all[transition] as number
+    const end = from.all[transition + 1] as number
     both[stepAt] = stepNumbers.all[transition] as number
     for (let at = begin; at < end; at += 2)
       both[(written.all[at] as number) * afterAt.times + afterAt.plus] = written.all[at + 1] as number

@@ -49,7 +49,8 @@ const not = (...places: readonly string[]): AfterHealing<Place> =>
   })
 
 const judged = (text: string, ...wrong: readonly string[]): Violation | undefined => {
-  const [model, property] = [graph(text), not(...wrong)]
+  const model = graph(text)
+  const property = not(...wrong)
   const { verdict, violation } = exhaustive(model, [property])
   expect(verdict).toBe(violation === undefined ? "holds" : "violated")
   if (violation !== undefined) expectFair(model, property, violation)

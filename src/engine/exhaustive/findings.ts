@@ -15,7 +15,8 @@ export function findingsIn({ findings, threads }: SharedBoard): readonly Finding
   const properties = findings.length / 2 / threads
   const all: Finding[] = []
   for (let property = 0; property < properties; property += 1) {
-    let [parent, ordinal] = [noState, 0]
+    let parent = noState
+    let ordinal = 0
     for (let thread = 0; thread < threads; thread += 1) {
       const at = (thread * properties + property) * 2
       const key = [findings[at] as number, findings[at + 1] as number] as const

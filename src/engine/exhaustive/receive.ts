@@ -56,7 +56,8 @@ export class Receiver<S extends object> {
       const ordinal = (mailbox[at + 1] as number) & ordinalMask
       this.#report.countAction(mailbox[at + head.action] as number, 1)
       if (ordinal >= maxOutDegree) maxOutDegree = ordinal + 1
-      const [low, high] = [mailbox[at + head.low] as number, mailbox[at + head.high] as number]
+      const low = mailbox[at + head.low] as number
+      const high = mailbox[at + head.high] as number
       if (!this.#store.add(mailbox, at + head.words, low, high, parent, ordinal)) continue
       this.#report.addToSum("represented", (mailbox[at + 1] as number) >>> ordinalBits)
       if (keys !== undefined) {
@@ -83,12 +84,14 @@ export class Receiver<S extends object> {
     const { threads, mailboxes, filled } = this.#board
     const taken = this.#board.taken[this.#me] as Int32Array
     let best = -1
-    let [parent, ordinal] = [limit, -1]
+    let parent = limit
+    let ordinal = -1
     for (let sender = 0; sender < threads; sender += 1) {
       const at = taken[sender] as number
       if (at >= ((filled[sender] as Int32Array)[this.#me] as number)) continue
       const mailbox = mailboxes[sender * threads + this.#me] as Int32Array
-      const [otherParent, otherOrdinal] = [mailbox[at] as number, (mailbox[at + 1] as number) & ordinalMask]
+      const otherParent = mailbox[at] as number
+      const otherOrdinal = (mailbox[at + 1] as number) & ordinalMask
       if (isBefore(parent, ordinal, otherParent, otherOrdinal)) continue
       best = sender
       parent = otherParent
@@ -105,8 +108,10 @@ export class Receiver<S extends object> {
     const end = (filled[0] as Int32Array)[this.#me] as number
     const size = head.words + this.#store.layout.words
     for (let at = 0; at < end; at += size) {
-      const [low, high] = [mailbox[at + head.low] as number, mailbox[at + head.high] as number]
-      const [parent, ordinal] = [mailbox[at] as number, mailbox[at + 1] as number]
+      const low = mailbox[at + head.low] as number
+      const high = mailbox[at + head.high] as number
+      const parent = mailbox[at] as number
+      const ordinal = mailbox[at + 1] as number
       if (this.#store.add(mailbox, at + head.words, low, high, parent, ordinal))
         stateNumbers.add(mailbox[at + head.action] as number)
     }

@@ -66,8 +66,10 @@ test.each([
 
 test.runIf(isThorough)("with symmetry, the result and the number of states are the same", () => {
   const check = fc.property(alike(properties, 600), (given) => {
-    const [model, properties] = [alikeModelOf(given), alikePropertiesOf(given)]
-    const [whole, plain] = [referenceSearch(model, []), referenceSearch(model, properties)]
+    const model = alikeModelOf(given)
+    const properties = alikePropertiesOf(given)
+    const whole = referenceSearch(model, [])
+    const plain = referenceSearch(model, properties)
     const counted = exhaustive(model, [], { symmetry: true, verify: true })
     expect(counted.symmetry).toEqual({ of: ["members"], represented: whole.distinct })
     expect(counted.states.distinct).toBeLessThanOrEqual(whole.distinct)
@@ -85,7 +87,8 @@ test("with `all`, each property gets the result of a search for it alone", () =>
     statesMax: 300,
   })
   const check = fc.property(models, (given) => {
-    const [model, properties] = [modelOf(given), propertiesOf(given)]
+    const model = modelOf(given)
+    const properties = propertiesOf(given)
     const { violations } = exhaustive(model, properties, { all: true })
     const lengths = violations.map(({ length }) => length)
     expect(lengths).toEqual(lengths.toSorted((a, b) => a - b))
@@ -101,7 +104,8 @@ test("with `all`, each property gets the result of a search for it alone", () =>
 test("bounds of depth and states are exact", () => {
   const bound = fc.integer({ min: 1, max: 12 })
   const check = fc.property(described({ properties, statesMax: 300 }), bound, bound, (given, depth, maxStates) => {
-    const [model, properties] = [modelOf(given), propertiesOf(given)]
+    const model = modelOf(given)
+    const properties = propertiesOf(given)
     const bounded = exhaustive(model, properties, { depth })
     expect(searchFigures(bounded)).toEqual(referenceFigures(referenceSearch(model, properties, depth)))
     const { distinct } = referenceSearch(model, [])

@@ -28,7 +28,8 @@ test("a reader that no longer reads a component does not run for it", () => {
 
 test("a change marks only the readers of its component, also after more components were added", () => {
   const readers = new Readers(130)
-  const [changed, other] = [readers.addComponent(), readers.addComponent()]
+  const changed = readers.addComponent()
+  const other = readers.addComponent()
   const concerned = [0, 31, 32, 127, 129]
   runStale(readers, 0, 130, (reader) => readers.recordRead(concerned.includes(reader) ? changed : other))
   for (let count = 0; count < 20; count += 1) readers.markChanged(readers.addComponent())

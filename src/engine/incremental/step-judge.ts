@@ -68,7 +68,8 @@ export function newTrackedStepJudge<S extends object>(
     })
     return getterRecord(Symbol("state"), state.keys, getters) as S
   }
-  const [before, after] = [viewing(state.before), viewing(state.after)]
+  const before = viewing(state.before)
+  const after = viewing(state.after)
   const ofStep = (name: keyof EnabledStep<S>) => (): unknown => {
     hasReadStep = true
     return step[name]

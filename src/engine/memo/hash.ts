@@ -93,7 +93,8 @@ const largeFrom = 6
 export function newHasher(): (value: unknown) => Hash {
   const known = new WeakMap<object, Hash>()
   /** The result of the last call of `hashValue`. */
-  let [low, high] = [0, 0]
+  let low = 0
+  let high = 0
 
   function hashValue(value: unknown): void {
     if (typeof value === "number" && (value | 0) === value) {

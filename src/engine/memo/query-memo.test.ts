@@ -73,7 +73,9 @@ test("when a record gets a new part, only the answers that listed its names are 
 })
 
 test("an answer that listed names serves another thread, unless the record has more parts there", () => {
-  const [first, same, ahead] = [newLampJudge(), newLampJudge(), newLampJudge()]
+  const first = newLampJudge()
+  const same = newLampJudge()
+  const ahead = newLampJudge()
   first.lookUp(1, 0)
   ahead.allowOn("b")
   for (const { judge } of [same, ahead]) for (const fact of first.facts) judge.learn(fact)
@@ -84,7 +86,8 @@ test("an answer that listed names serves another thread, unless the record has m
 })
 
 test("a thread that connects late publishes what it has found alone", () => {
-  const [first, second] = [newLampJudge(), newLampJudge()]
+  const first = newLampJudge()
+  const second = newLampJudge()
   first.lookUp(1, 0)
   first.judge.connect({ publish: second.judge.learn, receive: () => {} })
   expect(second.lookUp(1, 0)).toEqual({ isBroken: false, hasRun: false })
@@ -103,10 +106,8 @@ test("answers that were forgotten do not come back, and their nodes do not count
 test("facts that conflict only when a tree is built again are dropped too", () => {
   const { judge, lookUp, allowOn } = newLampJudge()
   const fact = { query: 0, listed: [], words: [0] }
-  const [short, long] = [
-    { ...fact, read: [0], numbers: [0] },
-    { ...fact, read: [0, 1], numbers: [0, 0] },
-  ]
+  const short = { ...fact, read: [0], numbers: [0] }
+  const long = { ...fact, read: [0, 1], numbers: [0, 0] }
   for (const one of [short, long, short, long]) judge.learn(one)
   allowOn("a")
   expect(lookUp(0, 1)).toEqual({ isBroken: false, hasRun: true })

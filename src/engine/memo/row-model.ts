@@ -74,7 +74,8 @@ export function newRowModel<S extends object>(model: Model<S>, properties: reado
     hashes,
     hash(row) {
       const { slots } = catalogue
-      let [low, high] = [0, 0]
+      let low = 0
+      let high = 0
       for (let slot = 0; slot < slots.length; slot += 1) {
         const number = row[slot] as number
         if (number === 0) continue

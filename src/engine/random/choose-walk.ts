@@ -64,7 +64,9 @@ export function plainWalks<S extends object>(model: Model<S>, properties: readon
 function newWalkChooser<S extends object>(model: Model<S>, properties: readonly Property<S>[]): WalkChooser<S> {
   function overRows(checkpoints: readonly Checkpoint[], otherwise: () => Stage<S>): Stage<S> {
     const rowModel = newRowModel(model, properties)
-    let [steps, evaluationsBefore, checks] = [0, 0, 0]
+    let steps = 0
+    let evaluationsBefore = 0
+    let checks = 0
     return {
       walk: new RowWalk(rowModel),
       after(more) {
@@ -73,7 +75,9 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
         if (steps < checkpoint.steps) return undefined
         const evaluations = rowModel.evaluations()
         if (evaluations - evaluationsBefore > checkpoint.evaluationsMax * steps) return otherwise()
-        ;[steps, evaluationsBefore, checks] = [0, evaluations, checks + 1]
+        steps = 0
+        evaluationsBefore = evaluations
+        checks = checks + 1
         return rowModel.weight() > weightMax ? overRows(patient, otherwise) : undefined
       },
     }
@@ -83,7 +87,8 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
     const walk = new PlainWalk(model, properties)
     const forGood: Stage<S> = { walk, after: () => undefined }
     const values = newDistinctStates(repeating.valuesMax)
-    let [steps, valuesBefore] = [0, 0]
+    let steps = 0
+    let valuesBefore = 0
     walk.watchValues(values.add)
     return {
       walk,

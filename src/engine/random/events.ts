@@ -162,7 +162,8 @@ class EventRun<S extends object> {
 
   /** A step of an action that is not held and changes something, unless the action waits in this turn. */
   #turnOf(action: number): number | "waits" | undefined {
-    const [walk, chance] = [this.#walk, this.#chance]
+    const walk = this.#walk
+    const chance = this.#chance
     const many = this.#moves.many(action)
     const first = many > 1 ? chance.below(many) : 0
     for (let index = 0; index < many; index += 1) {

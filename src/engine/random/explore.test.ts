@@ -158,7 +158,8 @@ test("whoever watches can stop it, and the report says so", () => {
 describe("a caller can stop the shrinking too, and gets the best trace so far", () => {
   /** Runs until it has asked so often whether to stop, and counts the effects that run after that. */
   function stopAfter(asks: number) {
-    let [asked, effectsAfter] = [0, 0]
+    let asked = 0
+    let effectsAfter = 0
     const model = twoPhase(5, "broken")
     const actions = model.actions.map((definition): typeof definition => ({
       ...definition,

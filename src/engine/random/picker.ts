@@ -22,7 +22,8 @@ export type NoteTried = (number: number, many: number) => void
 
 /** Reports an action when a run first tries it, and when it is first possible. Pickers try most actions at every step. */
 export function newNoteTried<S>(actions: readonly Action<S>[], onTried: OnTried<S>): NoteTried {
-  const [tried, possible] = [1, 2]
+  const tried = 1
+  const possible = 2
   const known = new Uint8Array(actions.length)
   return (number, many) => {
     const now = many > 0 ? possible : tried

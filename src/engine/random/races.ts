@@ -56,7 +56,8 @@ class RaceRun<S extends object> {
   }
 
   *steps(prefix: readonly Step[] = []): Steps {
-    const [moves, protocol] = [this.#moves, this.#protocol]
+    const moves = this.#moves
+    const protocol = this.#protocol
     const { chance } = moves
     const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#habits
     const quick = chance.some(protocol, 1 - slowActions)

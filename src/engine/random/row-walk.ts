@@ -86,7 +86,9 @@ export class RowWalk<S extends object> implements Walk<S> {
   }
 
   mark(): () => void {
-    const [row, both, { low, high }] = [this.#row.slice(), this.#both.slice(), this]
+    const row = this.#row.slice()
+    const both = this.#both.slice()
+    const { low, high } = this
     return () => {
       this.#row.fill(0).set(row)
       this.#both.fill(0).set(both)
@@ -103,7 +105,8 @@ export class RowWalk<S extends object> implements Walk<S> {
     const { slots } = this.#rowModel.catalogue
     const isJudged = this.#rowModel.stepProperties.length > 0
     this.#widen()
-    const [row, both] = [this.#row, this.#both]
+    const row = this.#row
+    const both = this.#both
     for (let at = begin; at < end; at += 2) {
       const slot = written.all[at] as number
       const number = written.all[at + 1] as number

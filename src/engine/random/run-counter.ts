@@ -49,7 +49,13 @@ export function newRunCounter<S extends object>(
   const possible = new Set<string>()
   const reached = new Map<string, number>()
   const reachedInRun = new Set<string>()
-  let [runs, steps, depth, stepsOfRun, calls, healedRuns, healedSteps] = [0, 0, 0, 0, 0, 0, 0]
+  let runs = 0
+  let steps = 0
+  let depth = 0
+  let stepsOfRun = 0
+  let calls = 0
+  let healedRuns = 0
+  let healedSteps = 0
   let isStopped = false
 
   function onRun(walk: Walk<S>): void {

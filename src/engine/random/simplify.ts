@@ -44,7 +44,8 @@ function sortChoices<S extends object>(tester: TraceTester<S>, trace: Trace<S>):
   let best = trace
   for (let first = 0; first < best.steps.length; first += 1) {
     for (let second = first + 1; second < best.steps.length && !tester.isOver(); second += 1) {
-      const [one, other] = [best.steps[first] as EnabledStep<S>, best.steps[second] as EnabledStep<S>]
+      const one = best.steps[first] as EnabledStep<S>
+      const other = best.steps[second] as EnabledStep<S>
       if (one.definition !== other.definition) continue
       best = simplerOf(best, tester.test(best.steps.with(first, other).with(second, one)))
     }

@@ -35,7 +35,9 @@ function seenOf<S>(walk: Walk<S>, reached: Set<string>) {
 /** Both walks heal as `heal` does, up to a violated property. They can go back and do it again, and begin again after that. */
 function expectSameHealing<S extends object>(model: Model<S>, walks: readonly Walk<S>[]): void {
   const [onPlain, onRows] = walks.map((walk) => {
-    const [from, goBack, wasBroken] = [walk.state(), walk.mark(), walk.isBroken]
+    const from = walk.state()
+    const goBack = walk.mark()
+    const wasBroken = walk.isBroken
     const healing = () => ({ ...plainly(healWalk(walk, 40)), isBroken: walk.isBroken, low: walk.low })
     const healed = healing()
     const { settled, ...expected } = plainly(heal(model, from, healed.isBroken ? healed.steps.length : 40))

@@ -71,13 +71,15 @@ const slotWidth = 0.05
 
 /** The place of a track, in lanes from the first one: at the edge of the receiver's lane, towards the sender. */
 export function placeOf({ from, to, slot }: Track, lanes: readonly string[]): number {
-  const [sender, receiver] = [lanes.indexOf(from), lanes.indexOf(to)]
+  const sender = lanes.indexOf(from)
+  const receiver = lanes.indexOf(to)
   return receiver + Math.sign(sender - receiver) * (0.48 - (slot % 8) * slotWidth)
 }
 
 /** Where an arrow begins and ends, in lanes from the first one. A lost message ends halfway to its receiver. */
 export function spanOf({ from, to, late }: DrawnArrow, lanes: readonly string[]): readonly [number, number] {
-  const [sender, receiver] = [lanes.indexOf(from), lanes.indexOf(to)]
+  const sender = lanes.indexOf(from)
+  const receiver = lanes.indexOf(to)
   if (late === undefined) return [sender, receiver]
   const track = placeOf({ from, to, slot: late.slot }, lanes)
   return late.end === "sent" ? [sender, track] : [track, late.end === "lost" ? (track + receiver) / 2 : receiver]

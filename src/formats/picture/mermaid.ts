@@ -14,12 +14,14 @@ export function mermaidText(picture: Picture, caption: Caption): string {
   const idOf = (lane: string): string => `p${all.indexOf(lane) + 1}`
   const over = (some: readonly string[]): string => {
     const found = all.filter((lane) => some.includes(lane))
-    const [first, last] = [found[0] ?? all[0] ?? "", found.at(-1) ?? all.at(-1) ?? ""]
+    const first = found[0] ?? all[0] ?? ""
+    const last = found.at(-1) ?? all.at(-1) ?? ""
     return first === last ? idOf(first) : `${idOf(first)},${idOf(last)}`
   }
   const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${lines(text)}`
   const part = (name: PictureStep["part"]): readonly PictureStep[] => steps.filter((step) => step.part === name)
-  const [healing, loop] = [part("healing"), part("loop")]
+  const healing = part("healing")
+  const loop = part("loop")
   const breaking = breakingStep(picture, caption)
   const drawn = (step: PictureStep): readonly string[] => {
     const now = factsText(changedBy(step, facts, picture), step.summary)

@@ -42,7 +42,9 @@ test("the line of a late message has no gap, and leads from its sender to its re
   const paths = [...drawn("ZOOKEEPER-417").matchAll(/class="arrow late" d="M(\d+) [\d.]+([HV])(\d+)/g)]
   const across = paths.filter(([, , way]) => way === "H").map(([, from, , to]) => [Number(from), Number(to)])
   const down = paths.filter(([, , way]) => way === "V").map(([, x]) => Number(x))
-  const [server1, track, server3] = [526, 702, 758]
+  const server1 = 526
+  const track = 702
+  const server3 = 758
   expect(across).toEqual([
     [server1, track],
     [track, server3],

@@ -101,7 +101,8 @@ function waitingLines(
     ...waiting.map((track) => line(track, 0, height)),
     ...arrows.flatMap(({ from, to, late }, index) => {
       if (late === undefined) return []
-      const [track, y] = [{ from, to, slot: late.slot }, (index + 1) * size.arrow - 2.5]
+      const track = { from, to, slot: late.slot }
+      const y = (index + 1) * size.arrow - 2.5
       return late.end === "sent" ? line(track, y, height) : line(track, 0, y)
     }),
   ]

@@ -32,7 +32,8 @@ export function chosenIn(
     ((isPossible && unmetCondition(system, config, path) === undefined) ||
       hasEffectElsewhere(system, config, variations, path))
   const rules = ruleChoices(system).flatMap(({ id, path, values, labels }) => {
-    const [value, usual] = [String(partAt(config, path)), String(profile?.choices[id]?.is ?? values[0])]
+    const value = String(partAt(config, path))
+    const usual = String(profile?.choices[id]?.is ?? values[0])
     return value !== usual && labels?.[value] !== "setting" && mayMatter(path) ? [{ id, value, usual }] : []
   })
   const budgets = Object.entries(partAt(config, ["budgets"]) ?? {})

@@ -78,7 +78,8 @@ function withProfile(
   system: System,
   systems: readonly System[],
 ): unknown {
-  const [at, name] = [profilePath(system), profileIn(system, written)]
+  const at = profilePath(system)
+  const name = profileIn(system, written)
   if (at === undefined || name === null) return written
   const refuse = (path: Path, message: string): void => {
     issues.push({ code: "custom", path: [...path], message, input: partAt(written, path) })

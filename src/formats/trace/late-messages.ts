@@ -54,7 +54,8 @@ function sendings(messages: readonly Message[]): readonly Happening[] {
   return [...groupedBy(messages, (message) => `${message.from} ${fullName(message)}`).values()].map((same) => {
     const [first] = same
     const receivers = together([...new Set(same.map(({ to }) => subject(to)))])
-    const [who, does] = [subject(first.from), `sends ${withArticle(first)} to ${receivers}, but it is delayed`]
+    const who = subject(first.from)
+    const does = `sends ${withArticle(first)} to ${receivers}, but it is delayed`
     return { who, does, implies: [`${who} sends ${fullName(first)} to ${receivers}`] }
   })
 }

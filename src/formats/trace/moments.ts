@@ -16,7 +16,8 @@ export const isMajor = ({ isMinor }: Happening): boolean => isMinor !== true
 export function momentsOf<S extends object>(model: Model<S>, steps: readonly Step[], where: Where): Moment<S>[] {
   const { states } = replay(model, steps)
   return steps.flatMap((step, index) => {
-    const [before, after] = [states[index], states[index + 1]]
+    const before = states[index]
+    const after = states[index + 1]
     if (before === undefined || after === undefined) return []
     return momentsIn(model, [before, after], step, where).map((moment) => ({ ...moment, number: index + 1 }))
   })
@@ -34,7 +35,8 @@ export function momentsIn<S extends object>(
   const finest = parts.length === 0 ? [{ ...whole, after: last }] : parts
   return finest.map(({ action, choice, after: reached }, index) => {
     const step = { action, choice }
-    const [before, after] = [finest[index - 1]?.after ?? first, index === finest.length - 1 ? last : reached]
+    const before = finest[index - 1]?.after ?? first
+    const after = index === finest.length - 1 ? last : reached
     return { step, before, after, happenings: story?.happenings(before, after, step, where) ?? [] }
   })
 }

@@ -9,7 +9,8 @@ export function sentence(happenings: readonly Happening[]): string {
   const clauses: { readonly subject: string; readonly deeds: string[] }[] = []
   for (const [does, same] of groupedBy(told, ({ does }) => does)) {
     const who = [...new Set(same.map((one) => one.who))]
-    const [subject, deed] = [together(who), who.length > 1 ? pluralOf(does) : does]
+    const subject = together(who)
+    const deed = who.length > 1 ? pluralOf(does) : does
     const last = clauses.at(-1)
     // A deed that has a clause of its own cannot go on with "and".
     if (last?.subject === subject && !hasClause(last.deeds.at(-1) ?? "")) last.deeds.push(deed)
@@ -25,7 +26,8 @@ function joined(deeds: readonly string[]): readonly string[] {
   const all: { readonly verbs: string[]; readonly objects: string[] }[] = []
   for (const deed of deeds) {
     const [verb = "", ...rest] = deed.split(" ")
-    const [object, last] = [rest.join(" "), all.at(-1)]
+    const object = rest.join(" ")
+    const last = all.at(-1)
     if (last?.objects.join() === object) last.verbs.push(verb)
     else if (last?.verbs.join() === verb && /^(gets?|receives?|miss(es)?)$/.test(verb)) last.objects.push(object)
     else all.push({ verbs: [verb], objects: [object] })

@@ -66,7 +66,8 @@ const endingOf = ({ unsettledAfter }: StoryLook): string =>
 function shortened(lines: readonly StoryLine[]): readonly StoryLine[] {
   if (lines.length <= healingMost) return lines
   const half = healingMost / 2
-  const [first, last] = [lines[half], lines.at(-half)]
+  const first = lines[half]
+  const last = lines.at(-half)
   if (first === undefined || last === undefined) return lines
   const gap = { first: first.first, last: last.first - 1, says: "…", summary: {}, isMinor: true }
   return [...lines.slice(0, half), gap, ...lines.slice(-half)]

@@ -96,7 +96,8 @@ function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: bool
   const hasTurn = (happenings: readonly Happening[]): boolean => happenings.some(({ isTurn }) => isTurn)
   const rows: Row<S>[] = []
   for (const end of moments) {
-    const [last, happenings] = [rows.at(-1), end.happenings.filter(isMajor)]
+    const last = rows.at(-1)
+    const happenings = end.happenings.filter(isMajor)
     if (last === undefined || (hasTurn(last.happenings) && hasTurn(happenings))) rows.push({ happenings, end })
     else rows.splice(-1, 1, { happenings: [...last.happenings, ...happenings], end })
   }

@@ -83,7 +83,8 @@ function numberSteps(steps: unknown): void {
   if (!isSeq(steps)) return
   for (const [index, step] of steps.items.entries()) {
     if (!isMap(step)) continue
-    const [action, choice] = [step.get("action", true), step.get("choice")]
+    const action = step.get("action", true)
+    const choice = step.get("choice")
     if (isScalar(action)) action.comment = ` ${index + 1}`
     if (isCollection(choice) && JSON.stringify(choice.toJSON()).length <= flowLimit) choice.flow = true
   }

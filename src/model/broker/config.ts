@@ -137,7 +137,8 @@ export function kafkaFrom<B extends Behaviour>(
   }: Partial<Pick<Kafka, "sendsTopicIds" | "namesFencedFollowers" | "transactions" | "replacedRules">> = {},
 ): Kafka<B> {
   const topicConfigs = { ...config.topics, ...transactions?.internalTopics }
-  const [topics, userTopics] = [Object.keys(topicConfigs).sort(), Object.keys(config.topics).sort()]
+  const topics = Object.keys(topicConfigs).sort()
+  const userTopics = Object.keys(config.topics).sort()
   const partitionsOf = (name: TopicName): readonly PartitionName[] => {
     const found = topicConfigs[name]
     return found ? upTo(partitionsAtMost(found)).map((index) => partitionName(name, index - 1)) : []

@@ -47,7 +47,8 @@ const batchText = ({ records }: Batch): string => records.map(recordText).join("
 const recordsOf = ({ batches }: Log): readonly KeyedRecord[] => batches.flatMap(({ records }) => records)
 
 function newsOfBroker(before: State, after: State, broker: number, { action }: Step): readonly Happening[] {
-  const [was, is] = [logOf(before, broker), logOf(after, broker)]
+  const was = logOf(before, broker)
+  const is = logOf(after, broker)
   const who = `broker ${broker}`
   const gone = recordsOf(was).filter(({ offset }) => !recordsOf(is).some((one) => one.offset === offset))
   const [added] = broker === after.leader ? [] : batchesFrom(is, was.end)

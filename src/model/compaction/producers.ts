@@ -20,7 +20,8 @@ export const noProducers: ProducerSnapshot = { producers: {}, aborted: [] }
 /** The state after more batches (ProducerAppendInfo.append). */
 export function producersAfter(before: ProducerSnapshot, batches: readonly Batch[]): ProducerSnapshot {
   if (batches.every(({ producer }) => producer === undefined)) return before
-  const [producers, aborted] = [{ ...before.producers }, [...before.aborted]]
+  const producers = { ...before.producers }
+  const aborted = [...before.aborted]
   for (const batch of batches) {
     if (batch.producer === undefined) continue
     const { id, epoch, isTransactional } = batch.producer

@@ -96,7 +96,8 @@ export function advance({ kafka }: CompactionConfig, draft: PartitionDraft): voi
 }
 
 function hasNews({ compaction }: CompactionConfig, state: Visible<CompactedPartition>, broker: BrokerId): boolean {
-  const [own, leader] = [logOf(state, broker), logOf(state)]
+  const own = logOf(state, broker)
+  const leader = logOf(state)
   const [next] = batchesFrom(leader, own.end)
   if (next) return next.first <= Math.max(own.end, leader.start) || compaction.gaps === "accepted"
   return (

@@ -210,7 +210,8 @@ export function noteCommitted(draft: Draft<Grouped>, record: GroupRecord): void 
   )
   for (const { memberId, instanceId, epoch, held } of holdersIn(group))
     for (const partition of epoch > 0 ? held : []) {
-      const [last, holder] = [holders[partition], instanceId ?? memberId]
+      const last = holders[partition]
+      const holder = instanceId ?? memberId
       if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
       holders[partition] = { holder, epoch, type: group.type }
     }

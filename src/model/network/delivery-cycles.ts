@@ -59,7 +59,9 @@ function newTurns(nextBehind: NextBehind): Turns {
  */
 function roundOf(draft: object, turns: Turns): number {
   const stateAtTurn = () => `${turns.last()} ${dataText(draft)}`
-  let [mark, since, limit] = [stateAtTurn(), 0, 1]
+  let mark = stateAtTurn()
+  let since = 0
+  let limit = 1
   for (let count = 0; count < deliveriesMax; count += 1) {
     if (!turns.deliver()) return 0
     since += 1

@@ -48,7 +48,8 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
   for (const batch of deletedBatches) note(batch.id, batch.epoch, batch, batch.offset, batch.offsetDelta)
   log.forEach((entry, at) => {
     if (!entry || log[at + 1]?.offsetDelta) return
-    const [{ producer, offsetDelta }, content] = [entry, entry.content as (Content & Stamp) | undefined]
+    const { producer, offsetDelta } = entry
+    const content = entry.content as (Content & Stamp) | undefined
     if (producer) note(producer.id, producer.epoch, producer, at, offsetDelta)
     else if (content?.kind === "marker") {
       const known = note(`${content.producerId}`, content.producerEpoch, content, at)
@@ -64,7 +65,8 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
 /** The producer state is read from the log, so the last entry of each gets a mark (ProducerStateManager.removeExpiredProducers). */
 export function forgetProducers(replica: Draft<Replica>, ids: readonly string[]): void {
   const { log, deletedBatches } = replica
-  const [unmarked, first] = [new Set(ids), firstKept(log)]
+  const unmarked = new Set(ids)
+  const first = firstKept(log)
   if (deletedBatches) replica.deletedBatches = deletedBatches.filter(({ id }) => !unmarked.has(id))
   for (let at = log.length - 1; at >= first && unmarked.size > 0; at -= 1) {
     const entry = log[at]

@@ -55,7 +55,8 @@ export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }
   for (let last = end - 1; last >= logStart; ) {
     const entry = log[last] as Entry
     const first = Math.max(logStart, last - (entry.offsetDelta ?? 0))
-    const [kept, isRemembered] = [byLast.get(last), isProducerState(counts, entry)]
+    const kept = byLast.get(last)
+    const isRemembered = isProducerState(counts, entry)
     if (gap.epoch !== entry.epoch) gap = gapEntry(entry.epoch)
     if (kept === undefined) log.fill(gap, first, last)[last] = isRemembered ? { ...entry, ...gap } : gap
     else if (kept.value !== entry.value) renumber(log, first, kept)

@@ -41,7 +41,9 @@ export function refusalAtRest(open: OpenCluster, { request, atLeader, atCoordina
     (request.kind === "Produce" || request.kind === "WriteTxnMarkers") && atLeader !== null,
     `no broker works on ${request.kind}`,
   )
-  const [{ logs }, { state }, { broker }] = [open.transactions, open, atLeader]
+  const { logs } = open.transactions
+  const { state } = open
+  const { broker } = atLeader
   switch (atLeader.stage) {
     case "received": {
       const canVerify = (other: BrokerId): boolean =>

@@ -11,7 +11,8 @@ test("the index of transactions agrees with the model's reading of the whole log
       content: result === "record" ? { producerId, transaction: 1 } : { producerId, kind: "marker", result },
     }))
   const property = fc.property(fc.array(entry, { minLength: 12 }), fc.array(fc.nat(12)), (drawn, marks) => {
-    const [entries, index] = [drawn as unknown as Entries, new TransactionIndex()]
+    const entries = drawn as unknown as Entries
+    const index = new TransactionIndex()
     for (const highWatermark of marks) {
       expect(index.advance(entries, highWatermark).lastStableOffset).toBe(
         lastStableOffset({ entries, highWatermark, leaderEpoch: 0 }),

@@ -44,7 +44,8 @@ test("a name that is nearly a known one is named, and leaves open only a verdict
     "violated",
   ])
   expect(misspelt("").leftOut[0]).toEqual({ what: "the field Final of fetch, in 1 event", why: "Did you mean final?" })
-  const [begin, read] = [does("ann", "begin"), fetched("0a", { isolation: "read_committed" })]
+  const begin = does("ann", "begin")
+  const read = fetched("0a", { isolation: "read_committed" })
   const commit = [{ process: "ann", type: "invoke", f: "comit" }, does("ann", "comit")]
   expect(outcomeOf([begin, wrote("ann", "a", 0), commit, read])).toBe("undecided")
 })

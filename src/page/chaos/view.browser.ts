@@ -84,7 +84,8 @@ test("the record's arrow joins its lanes, and 14 lanes fit a wide and a narrow s
     await page.check("input")
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 800 })
-      const [from, to] = [await middleOf(".lane :text-is('broker 2')"), await middleOf(".lane :text-is('instance 1')")]
+      const from = await middleOf(".lane :text-is('broker 2')")
+      const to = await middleOf(".lane :text-is('instance 1')")
       expect(await middleOf(".record circle")).toBeCloseTo(from, 0)
       expect(await middleOf(".arrow line")).toBeCloseTo((from + to) / 2, 0)
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)

@@ -57,7 +57,9 @@ const invalid = (why: string): Result => errorFields(["INVALID_REQUEST", why])
 /** The broker checks the request and its own settings (ConfigAdminManager.preprocess). The controller checks the rest. */
 function alter(at: Arrived, alteration: Alteration, validateOnly: boolean): Result {
   const { resourceType, resourceName: name, configs, replacesAll } = alteration
-  const [{ server }, kind, malformed] = [at, kindOf(at, resourceType), mistakeInChanges(configs)]
+  const { server } = at
+  const kind = kindOf(at, resourceType)
+  const malformed = mistakeInChanges(configs)
   const { settings } = server.plan
   if (malformed !== undefined) return invalid(malformed)
   if (kind === undefined || (kind === "logger" && replacesAll)) return invalid(`${resourceType} is not a resource type`)

@@ -11,10 +11,8 @@ export const serveAlterPartitionReassignments = serves("AlterPartitionReassignme
   function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): Decision {
     const { kraft, metadata } = driver
     if (replicas === null) return withoutReassignment(kraft.rules, metadata, partition)
-    const [decision, before] = [
-      withReplicas(kraft.rules, metadata, partition, replicas),
-      metadata.partitions[partition],
-    ]
+    const decision = withReplicas(kraft.rules, metadata, partition, replicas)
+    const before = metadata.partitions[partition]
     if (typeof decision === "string" || before === undefined || allowReplicationFactorChange) return decision
     return before.replicas.length - before.removing.length === replicas.length ? decision : "INVALID_REPLICATION_FACTOR"
   }

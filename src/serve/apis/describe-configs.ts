@@ -13,7 +13,8 @@ export const serveDescribeConfigs = serves("DescribeConfigs", [0, 4], ({ resourc
   let room = describedMax
   return {
     results: resources.map(({ configurationKeys, ...resource }) => {
-      const [kind, name] = [kindOf(at, resource.resourceType), resource.resourceName]
+      const kind = kindOf(at, resource.resourceType)
+      const name = resource.resourceName
       if (!kind || !areTypesKnown)
         return { ...resource, ...errorFields(["INVALID_REQUEST", "a resource type is unknown"]) }
       const topic = kind === "topic" && findTopic(at, { name })

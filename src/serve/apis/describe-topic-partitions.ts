@@ -16,7 +16,8 @@ export const serveDescribeTopicPartitions = serves("DescribeTopicPartitions", [0
   let room = Math.max(1, Math.min(request.responsePartitionLimit, at.server.number("max.request.partition.size.limit")))
   for (const name of [...names].filter((one) => one >= topicName).sort()) {
     if (room === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } }
-    const [topic, first] = [findTopic(at, { name }), name === topicName ? partitionIndex : 0]
+    const topic = findTopic(at, { name })
+    const first = name === topicName ? partitionIndex : 0
     const described = typeof topic === "string" ? { ...missingTopic(name), partitions: [] } : describedTopic(at, topic)
     const partitions = described.partitions.slice(first, first + room).map((one) => ({ ...one, errorCode: 0 }))
     topics.push({ ...described, partitions, topicAuthorizedOperations: allOperations.topic })

@@ -7,7 +7,8 @@ export const serveDescribeTransactions = serves("DescribeTransactions", [0, 0], 
   transactionStates: request.transactionalIds.map((transactionalId) => {
     const refuse = (error: AnyError) => ({ transactionalId, errorCode: code(error), producerId: 0n, producerEpoch: 0 })
     if (transactionalId === "") return refuse("INVALID_REQUEST")
-    const [coordinator, id] = [server.driver.transactionCoordinator(broker), modelId(transactionalId)]
+    const coordinator = server.driver.transactionCoordinator(broker)
+    const id = modelId(transactionalId)
     const known = coordinator?.ids[id]?.state
     if (known === undefined) return refuse(coordinator ? "TRANSACTIONAL_ID_NOT_FOUND" : "NOT_COORDINATOR")
     return {

@@ -144,7 +144,8 @@ function readBatches(
   fetch: Position,
   asked: Asked,
 ): PartitionAnswer | AnyError {
-  const [batches, room] = [[] as Buffer[], Math.min(read.room, read.bytes + asked.partitionMaxBytes)]
+  const batches = [] as Buffer[]
+  const room = Math.min(read.room, read.bytes + asked.partitionMaxBytes)
   fetch.offset = afterGap(replica, fetch.offset)
   const end = segmentEnd(replica, fetch.offset)
   while (fetch.offset < end) {

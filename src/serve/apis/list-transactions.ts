@@ -10,14 +10,16 @@ export const serveListTransactions = serves("ListTransactions", [0, 2], (request
   const { durationFilter, transactionalIdPattern } = request
   const pattern = transactionalIdPattern ? compilePattern(transactionalIdPattern) : undefined
   if (pattern === null) return { errorCode: code("INVALID_REGULAR_EXPRESSION") }
-  const [states, producerIds] = [new Set(request.stateFilters), new Set(request.producerIdFilters)]
+  const states = new Set(request.stateFilters)
+  const producerIds = new Set(request.producerIdFilters)
   return {
     unknownStateFilters: [...states].filter((name) => !stateName.test(name)),
     transactionStates: Object.entries(server.driver.transactionCoordinator(broker)?.ids ?? {}).flatMap(
       ([id, known]) => {
         if (!known?.state) return []
         const { state } = known
-        const [transactionalId, producerId] = [id.slice(modelId("").length), BigInt(state.producerId)]
+        const transactionalId = id.slice(modelId("").length)
+        const producerId = BigInt(state.producerId)
         const isListed =
           (states.size === 0 || states.has(state.status)) &&
           (producerIds.size === 0 || producerIds.has(producerId)) &&

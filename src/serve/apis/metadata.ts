@@ -18,7 +18,8 @@ export const serveMetadata = serves("Metadata", [0, 13], (request, at) => {
     const errorCode = code(at.version < 12 ? "INVALID_REQUEST" : "UNKNOWN_SERVER_ERROR")
     return { errorCode, topics: asked.map(({ name, topicId }) => ({ name: name ?? "", topicId, errorCode })) }
   }
-  const [brokers, topics] = [liveBrokers(at), hasIds ? topicsById(request, at) : topicsByName(request, at)]
+  const brokers = liveBrokers(at)
+  const topics = hasIds ? topicsById(request, at) : topicsByName(request, at)
   return {
     brokers,
     clusterId: at.server.clusterId,

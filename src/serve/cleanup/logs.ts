@@ -24,7 +24,8 @@ export interface RunningLog {
 
 export function* runningLogs(server: Server, { name, partitions }: Topic): Iterable<RunningLog> {
   const { driver, plan, store } = server
-  const [policy, now] = [policyOf(plan.settings, name), Date.now()]
+  const policy = policyOf(plan.settings, name)
+  const now = Date.now()
   for (const partition of partitions) {
     const rewriter = new Rewriter(store)
     for (const broker of driver.brokers) {

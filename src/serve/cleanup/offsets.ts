@@ -14,7 +14,8 @@ const emptyGeneration = (id: string, group: Group): string | null =>
 /** Deletes old offsets, and then the empty groups that have none (GroupCoordinatorShard.cleanupGroupMetadata). */
 export function expireOffsets(server: Server, now = Date.now()): void {
   const { brokers, groups } = server.driver
-  const [before, after] = [emptySince.get(server), new Map<string, number>()]
+  const before = emptySince.get(server)
+  const after = new Map<string, number>()
   const oldest = now - 60_000 * server.number("offsets.retention.minutes")
   const all = brokers.flatMap((broker) =>
     [...(groups.at(broker)?.groups ?? [])].map(([id, entry]) => ({ broker, id, ...entry })),

@@ -21,7 +21,8 @@ export function policyOf(settings: Settings, topic: string): Policy {
   const number = (name: string): number => Number(settings.ofTopic(topic, name))
   const limit = (name: string): number => (number(name) < 0 ? Infinity : number(name))
   const policy = settings.ofTopic(topic, "cleanup.policy")
-  const [compacts, maxLagMs] = [policy.includes("compact"), number("max.compaction.lag.ms")]
+  const compacts = policy.includes("compact")
+  const maxLagMs = number("max.compaction.lag.ms")
   return {
     compacts,
     deletes: policy.includes("delete"),

@@ -36,7 +36,9 @@ export function segmentsOf(store: Store, replica: Replica, policy: Policy, now: 
     log.length,
     segments.at(-1)?.end,
   )) {
-    const [last, end, time] = [segments.at(-1), first + count, maxTimestamp < 0 ? now : maxTimestamp]
+    const last = segments.at(-1)
+    const end = first + count
+    const time = maxTimestamp < 0 ? now : maxTimestamp
     const added: Segment = { state: "active", end, epoch, bytes: bytes.length, firstTime: time, largestTime: time }
     if (last && (last.bytes + added.bytes > policy.segmentBytes || time - last.firstTime > policy.segmentMs))
       roll(segments)

@@ -3,7 +3,8 @@ import { served } from "../../../test/served.ts"
 
 test("an undo ends only its own fault, even where two overlap", async () => {
   const { cluster, write } = await served()
-  const [first, second] = [cluster.inject("cut", 1, "clients"), cluster.inject("cut", 1, "clients")]
+  const first = cluster.inject("cut", 1, "clients")
+  const second = cluster.inject("cut", 1, "clients")
   cluster.crash(3)
   first()
   first()

@@ -39,7 +39,8 @@ const commandIn = ([word = ""]: Words): string => word.toLowerCase().replace(/^c
 
 /** Checks a command now, so that a trigger with a typo is not armed. At a trigger, the result gets the request. */
 function readFault(target: Target, all: Words): (request?: Catch) => void {
-  const [command, words] = [commandIn(all), all.slice(1)]
+  const command = commandIn(all)
+  const words = all.slice(1)
   if (command === "undo") return () => undo(target.scene, words)
   const { name, usage } = usageOf(target, command, words)
   const argumentsAt = (it?: number): readonly unknown[] =>

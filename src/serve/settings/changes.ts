@@ -49,7 +49,8 @@ export function withChanges(
     else if (operation === "set") after.set(name, value)
     else {
       const items = (before.get(name) ?? catalogue.get(name)?.fallback ?? "").split(",").filter(Boolean)
-      const [known, given] = [new Set(items), new Set(value.replace(/,$/, "").split(","))]
+      const known = new Set(items)
+      const given = new Set(value.replace(/,$/, "").split(","))
       const added = [...given].filter((one) => !known.has(one))
       after.set(
         name,

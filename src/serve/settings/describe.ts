@@ -52,7 +52,8 @@ export function describeBroker(settings: Settings, broker: string, identity: Ove
   const own =
     broker === allBrokers ? [] : [...listed, ...settings.static.keys(), ...settings.overrides("broker", broker).keys()]
   return [...new Set([...own, ...settings.overrides("broker", allBrokers).keys()])].map((name) => {
-    const [setting, fixed] = [catalogue.get(baseName(name)), identity.get(name)]
+    const setting = catalogue.get(baseName(name))
+    const fixed = identity.get(name)
     const all = synonymsOf(settings, name, broker).filter(
       ({ source }) => broker !== allBrokers || source === sources.cluster,
     )

@@ -40,7 +40,8 @@ export const itemsIn = (list: string): readonly string[] =>
 
 /** A value as Kafka prints it after parsing (ConfigDef.parseType). Undefined if it is not of the type. */
 export function parsed({ type }: Values, given: string): string | undefined {
-  const [text, width] = [given.trim(), bits[type]]
+  const text = given.trim()
+  const width = bits[type]
   if (width !== undefined)
     return /^[+-]?\d+$/.test(text) && BigInt.asIntN(width, BigInt(text)) === BigInt(text)
       ? `${BigInt(text)}`

@@ -39,7 +39,8 @@ test.each([2, 3, 4, 5])("%i servers write only with a majority, and keep what th
 
 test("a silent client loses its session, and learns it only when the silence ends", async () => {
   const { ensemble, client } = await servedEnsemble({ set: { tickTime: 20, maxSessionTimeout: 30_000 } })
-  const [waiter, holder] = [await client(2), await client(1, newTicket(400))]
+  const waiter = await client(2)
+  const holder = await client(1, newTicket(400))
   await holder.create("/lock", { ephemeral: true })
   await waiter.call({ f: "exists", path: "/lock", watch: true })
   const undo = ensemble.inject("silence", holder.id)
@@ -52,7 +53,8 @@ test("a silent client loses its session, and learns it only when the silence end
 
 test("a request and an event that waited in a silent link arrive", async () => {
   const { ensemble, client } = await servedEnsemble()
-  const [quiet, other] = [await client(), await client()]
+  const quiet = await client()
+  const other = await client()
   await quiet.call({ f: "exists", path: "/b", watch: true })
   ensemble.run(`silence ${Number(quiet.id)}`)
   const created = quiet.create("/a")
@@ -89,7 +91,8 @@ test.each([
 
 test("no event overtakes the delayed response that set its watch", async () => {
   const { ensemble, client } = await servedEnsemble()
-  const [slow, other] = [await client(), await client()]
+  const slow = await client()
+  const other = await client()
   ensemble.at({ api: "exists" }, (request) => {
     request.delay(50)
     void other.create("/a")

@@ -120,7 +120,8 @@ function misplaced(lines: readonly Line[], index: number): Explained | null {
 /** The quote or bracket that nothing closes: the parser complains only later, often where the text ends. */
 function unclosed(text: string, before: number): Explained | null {
   const open: { readonly offset: number; readonly sign: string }[] = []
-  let [offset, isScalar] = [0, false]
+  let offset = 0
+  let isScalar = false
   for (const word of new Lexer().lex(text)) {
     const sign = isScalar ? "" : word[0]
     isScalar = word === "\x1f"

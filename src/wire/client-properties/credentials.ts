@@ -24,7 +24,8 @@ export function saslOf(settings: ClientSettings): Sasl {
 function credentialsOf(settings: ClientSettings): Credentials {
   if (settings.firstOf("sasl.username", "sasl.jaas.config") === "sasl.jaas.config")
     return credentialsIn(settings.get("sasl.jaas.config") ?? "", settings)
-  const [username, password] = [settings.get("sasl.username"), settings.get("sasl.password")]
+  const username = settings.get("sasl.username")
+  const password = settings.get("sasl.password")
   if (username !== undefined && password !== undefined) return { username, password }
   throw settings.mistake("security.protocol", "SASL needs sasl.jaas.config, or sasl.username and sasl.password")
 }

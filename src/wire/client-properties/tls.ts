@@ -39,7 +39,8 @@ function trustOf(settings: ClientSettings): SecureContextOptions {
 }
 
 function identityOf(settings: ClientSettings): SecureContextOptions {
-  const [name, chainName] = [settings.firstOf(...keys.key), settings.firstOf(...keys.chain)]
+  const name = settings.firstOf(...keys.key)
+  const chainName = settings.firstOf(...keys.chain)
   if (name === undefined && chainName !== undefined)
     throw settings.mistake(chainName, "expected its key too, in ssl.keystore.key or ssl.key.location")
   if (name === undefined) return {}

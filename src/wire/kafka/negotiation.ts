@@ -17,7 +17,8 @@ export function commonVersions({ apiKeys }: Offered, api: Api): readonly [first:
   const { key, versions } = apis[api]
   const theirs = apiKeys.find(({ apiKey }) => apiKey === key)
   if (theirs === undefined) return undefined
-  const [first, last] = [Math.max(versions[0], theirs.minVersion), Math.min(versions[1], theirs.maxVersion)]
+  const first = Math.max(versions[0], theirs.minVersion)
+  const last = Math.min(versions[1], theirs.maxVersion)
   return first <= last ? [first, last] : undefined
 }
 

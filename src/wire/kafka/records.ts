@@ -24,9 +24,11 @@ const frameBytes = 12
 /** The batches in a request, a response or a log file. The last one may be cut off, and is then left out. Throws only `Garbled`. */
 export function readBatches(bytes: Buffer | null): readonly Batch[] {
   const batches: Batch[] = []
-  const [from, room] = [new ByteReader(bytes ?? Buffer.alloc(0)), new Room(megabytesMax)]
+  const from = new ByteReader(bytes ?? Buffer.alloc(0))
+  const room = new Room(megabytesMax)
   while (from.left >= frameBytes) {
-    const [offset, length] = [from.number("int64"), from.number("int32")]
+    const offset = from.number("int64")
+    const length = from.number("int32")
     if (length > from.left) break
     batches.push(within(`the batch at offset ${offset}`, () => readBatch(offset, from.bytes(length), room)))
   }

@@ -19,7 +19,9 @@ const megabytesMax = 4
 /** Reads what `writeRequest` writes. Like Kafka, it ignores bytes after the last field. Throws only `Garbled`. */
 export function readRequest(message: Buffer): Received & { readonly clientId: string } {
   const from = new ByteReader(message)
-  const [key, version, id] = [from.number("int16"), from.number("int16"), from.number("int32")]
+  const key = from.number("int16")
+  const version = from.number("int16")
+  const id = from.number("int32")
   const api = apisByKey.get(key)
   if (api === undefined)
     throw new Garbled(`the API with key ${key} is not served (see "What is missing" in docs/reference/serve.md)`)

@@ -20,7 +20,9 @@ export interface Handshake extends Ticket {
 export function readHandshake(message: Buffer): Handshake {
   const from = new JuteReader(message)
   if (from.int() !== 0) throw new Garbled("it does not speak ZooKeeper's protocol")
-  const [lastZxid, timeout, id] = [from.long(), from.int(), from.bigint()]
+  const lastZxid = from.long()
+  const timeout = from.int()
+  const id = from.bigint()
   return { lastZxid, timeout, id, password: Buffer.from(from.buffer() ?? []), hasReadOnly: from.left > 0 }
 }
 
@@ -102,7 +104,8 @@ function readParts(from: JuteReader): readonly Part[] {
 /** A request of an unknown type has no `call`. Throws `Garbled`. */
 export function readCall(message: Buffer): { id: number; type: number; call: Call | undefined } {
   const from = new JuteReader(message)
-  const [id, type] = [from.int(), from.int()]
+  const id = from.int()
+  const type = from.int()
   const opcode = opcodesByType.get(type)
   return { id, type, call: opcode && { ...readers[opcode](from), opcode } }
 }

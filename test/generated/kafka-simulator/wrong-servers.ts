@@ -84,7 +84,8 @@ function hasTwoOffsets({ recorder }: Run): boolean {
 
 function reordersSequences(run: Run): boolean {
   return somePair(durableIn(run), (one, other) => {
-    const [first, second] = [one.operation.request, other.operation.request]
+    const first = one.operation.request
+    const second = other.operation.request
     const isSame = one.partition === other.partition && first.producer?.id === second.producer?.id
     const isEarlier =
       first.producer?.epoch === second.producer?.epoch && Number(first.sequence) < Number(second.sequence)

@@ -47,8 +47,10 @@ function changesOf(event: Fields, chance: Chance): readonly Fields[] {
 function otherRecords(records: readonly Shown[], { below }: Chance): readonly (readonly Shown[])[] {
   const value = `r${1 + below(5)}`
   const longer = [...records, [(records.at(-1)?.[0] ?? -1) + 1, value] as const]
-  const [at, other] = [below(records.length), below(records.length)]
-  const [one, two] = [records[at], records[other]]
+  const at = below(records.length)
+  const other = below(records.length)
+  const one = records[at]
+  const two = records[other]
   if (one === undefined || two === undefined) return [longer]
   return [
     longer,

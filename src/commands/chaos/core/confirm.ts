@@ -42,7 +42,8 @@ async function shrunk<Setup extends SearchSetup<Run>, Run extends Outcome>(
   player: Player<Setup, Run>,
   { found, seconds, changes }: Trial<Setup, Run>,
 ): Promise<PlanOf<Run>> {
-  const [{ fired, breach }, deadline] = [found, player.seconds + seconds]
+  const { fired, breach } = found
+  const deadline = player.seconds + seconds
   let smallest = fired
   for (let size = 1; size < smallest.length; size += 1) {
     player.tell(`${breach.property} is violated; trying ${size} of its ${fired.length} faults`)

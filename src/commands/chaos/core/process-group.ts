@@ -51,7 +51,8 @@ export function startGroup(
 ): ProcessGroup {
   const child = spawn(program, args, { env, shell, detached: hasGroups, windowsHide: true, stdio: "pipe" })
   const guard = hasGroups && child.pid ? guardOf(child.pid) : undefined
-  let [isOver, isStopping] = [false, false]
+  let isOver = false
+  let isStopping = false
   function signal(name: NodeJS.Signals): void {
     isStopping ||= name === "SIGTERM"
     if (!child.pid || isOver) return

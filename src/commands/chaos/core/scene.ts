@@ -43,13 +43,15 @@ export async function withScene<Run extends Outcome>(
   { run, logFolder }: Order<Run>,
   play: (scene: Scene) => Promise<Run>,
 ): Promise<Run> {
-  const [errors, cleanUps] = [[] as unknown[], [] as (() => unknown)[]]
+  const errors = [] as unknown[]
+  const cleanUps = [] as (() => unknown)[]
   const fail = (error: unknown): undefined => void errors.push(error)
   let isDisposed = false
   const defer = (cleanUp: () => unknown): void => void (isDisposed ? cleanUp() : cleanUps.push(cleanUp))
   const shouldStop = (): boolean => errors.length > 0 || setup.shouldStop?.() === true
   async function open(): Promise<Run> {
-    const [clock, log] = [new Clock(fail), new RunLog(join(logFolder, `run-${run}.log`), () => journal.now)]
+    const clock = new Clock(fail)
+    const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now)
     defer(() => [log.close(), clock.stop()])
     journal.on("start", ({ instance }) => log.write("quorate", `${instance} starts`))
     journal.on("exit", (exit) => log.write("quorate", exitText(exit)))

@@ -124,7 +124,8 @@ export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome
   }
 
   async #examine(found: Failed<Run>): Promise<void> {
-    const [{ setup, runs }, start] = [this.calibration, this.#player.seconds]
+    const { setup, runs } = this.calibration
+    const start = this.#player.seconds
     const trial = this.trialOf(found)
     setup.onFailure?.(trial.failureOf(found))
     const [final, result] = await confirm(setup, this.#player, trial)
@@ -158,7 +159,8 @@ export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome
 
   /** What a check without a failure has left untried. */
   #gaps(): readonly string[] {
-    const [{ setup }, { unfired, checks }] = [this.calibration, this.tally]
+    const { setup } = this.calibration
+    const { unfired, checks } = this.tally
     if (setup.shouldStop?.()) return ["the run was stopped"]
     if (this.#failures.length > 0 || !this.calibration.runs.every(hasPassed)) return []
     return [
@@ -176,7 +178,9 @@ export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome
   }
 
   #report(): ReportOf<Run> {
-    const [{ setup, runs, notes }, tally, [failure, ...otherFailures]] = [this.calibration, this.tally, this.#failures]
+    const { setup, runs, notes } = this.calibration
+    const tally = this.tally
+    const [failure, ...otherFailures] = this.#failures
     const doubts = [...new Set([...this.doubts.keys(), ...this.#gaps()])]
     const [shown = runs[0]] = this.doubts.values()
     const hasSearched = runs.every(hasPassed)

@@ -31,7 +31,8 @@ async function openWorkPort(host: KafkaHost): Promise<{ readonly url: string; cl
 export async function startCommand(command: readonly string[], host: KafkaHost): Promise<Running> {
   const work = await openWorkPort(host)
   const running = startProcess(command, { ...host, env: { ...host.env, QUORATE_WORK_URL: work.url } }, (data, line) => {
-    const [report, id] = [reports.find((one) => one === data.quorate), data.id ?? data.key]
+    const report = reports.find((one) => one === data.quorate)
+    const id = data.id ?? data.key
     if (report !== undefined && typeof id === "string") host[report](id)
     else
       host.refuse(

@@ -155,10 +155,8 @@ application(
   ["a lost pair", outputs("a"), "same-as-baseline: b is missing"],
 )
 
-const [tea, jam] = [
-  [rows("tea"), outputs("tea")],
-  [rows("jam"), outputs("jam")],
-]
+const tea = [rows("tea"), outputs("tea")]
+const jam = [rows("jam"), outputs("jam")]
 application(
   "an HTTP service",
   { input: undefined, load: "load", results: "query", fed: [request("tea"), request("jam")], runs: [[tea, jam]] },

@@ -79,7 +79,8 @@ function stableAmong(candidates: readonly string[], runs: Runs): readonly string
 /** Ids from a sequence. They agree if inputs always come in one order, but a rollback or a restart leaves gaps. */
 function isSerial(outputs: readonly Appearance[], field: string): boolean {
   if (!(isIdField(field) || field === "column 1") || !isNumber(outputs, field)) return false
-  const [values, last] = [new Set(valuesIn(outputs, field)), maximumOf(outputs, field)]
+  const values = new Set(valuesIn(outputs, field))
+  const last = maximumOf(outputs, field)
   return values.size >= variety(outputs, [inputField]) && [...values].every((one) => Number(one) > last - values.size)
 }
 
@@ -133,7 +134,8 @@ function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specific
   const runs = ledgers.map(({ stored }) => stored.filter(isOwn))
   // The stores of Kafka Streams have a cache, which merges more updates after a fault.
   const hasCache = ledgers.some(({ matches }) => [...matches.keys()].some((topic) => topic.endsWith("-changelog")))
-  const [[outputs = []], isTraced] = [runs, isTracedIn(sink, ledgers, runs, hasCache)]
+  const [outputs = []] = runs
+  const isTraced = isTracedIn(sink, ledgers, runs, hasCache)
   const all = [...new Set(runs.flat().flatMap(({ output }) => [...fieldsOf(output).keys()]))].filter(
     (field) => !field.startsWith("header ") && !isDeadLetter(spec, sink),
   )

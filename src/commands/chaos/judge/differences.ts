@@ -82,9 +82,11 @@ const missingOutput: Check = (expected, found) => {
   const { sink, outputs, fields, hasCounts } = expected
   const present = bySignature(found, fields)
   for (const [signature, same] of bySignature(outputs, fields)) {
-    const [[wanted], count] = [same, present.get(signature)?.length ?? 0]
+    const [wanted] = same
+    const count = present.get(signature)?.length ?? 0
     if (count >= (hasCounts ? same.length : 1)) continue
-    const [other, what] = [standInFor(wanted, expected, found), contentText(wanted.output)]
+    const other = standInFor(wanted, expected, found)
+    const what = contentText(wanted.output)
     const says = other
       ? `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
       : count === 0
@@ -117,7 +119,8 @@ function shortfall(
   const present = bySignature(found, by)
   for (const [signature, wanted] of bySignature(outputs, by))
     for (const field of numbers) {
-      const [most, reached] = [maximumOf(wanted, field), maximumOf(present.get(signature) ?? [], field)]
+      const most = maximumOf(wanted, field)
+      const reached = maximumOf(present.get(signature) ?? [], field)
       const of = by.map((one) => valueIn(wanted[0], one)).join(" ")
       if (reached < most)
         return {

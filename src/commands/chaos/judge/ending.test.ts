@@ -22,12 +22,16 @@ import {
 import { endingOf, mayAwaitTimeouts } from "./ending.ts"
 import type { Specification } from "./specification.ts"
 
-const [ab, kill] = [consumed("a b"), fault("kill")]
+const ab = consumed("a b")
+const kill = fault("kill")
 const whole = [ab, outputs("a b")]
 const withoutB = [ab, outputs("a")]
 const waiting = [inputs("a b"), fetched(0, 2), committed(1), outputs("a")]
-const [first, plain, producer] = [specOf(), specOf({}, whole), specOf({ input: undefined })]
-const [firstOfBaseline, filter] = [specOf({ expect: "baseline" }), specOf({ expect: "baseline" }, withoutB)]
+const first = specOf()
+const plain = specOf({}, whole)
+const producer = specOf({ input: undefined })
+const firstOfBaseline = specOf({ expect: "baseline" })
+const filter = specOf({ expect: "baseline" }, withoutB)
 const http = specOf({ input: undefined, load: "load" })
 const times = (count: number, step: (index: number) => Step): Step =>
   Array.from({ length: count }, (_, index) => step(index))

@@ -89,7 +89,8 @@ function hasProducedEnough({ events }: Standing, quiet: number): boolean {
 /** Without faults, nobody knows yet which outputs are due. So the run waits until no more come. */
 function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
   const { spec, inputs, missing, matches } = run
-  const [complete, isBaseline] = [completeSinks(run), spec.expect === "baseline"]
+  const complete = completeSinks(run)
+  const isBaseline = spec.expect === "baseline"
   const needsAll = isBaseline || spec.results !== undefined || spec.processed !== undefined
   const isComplete = needsAll
     ? regularSinks(spec).every((sink) => complete.includes(sink))

@@ -40,7 +40,9 @@ function sinksLacking(
   { sinksOf, matches }: Pick<Ledger, "sinksOf" | "matches">,
   spec: Specification,
 ): readonly string[] | undefined {
-  const [has, required, isAccepted] = [sinksOf.get(input.id), requiredSinks(spec), input.outcome === "accepted"]
+  const has = sinksOf.get(input.id)
+  const required = requiredSinks(spec)
+  const isAccepted = input.outcome === "accepted"
   if (has === undefined) return isAccepted ? (required.length > 0 ? required : regularSinks(spec)) : undefined
   // A request that failed may have no effect, but not half of it.
   if (has.has(sinks.reports) || !(isAccepted || required.some((sink) => has.has(sink)))) return undefined
@@ -65,10 +67,8 @@ const matchesBySink = ({ output }: Events, index: NameIndex, { learnt, idField }
 export function ledgerOf(events: Events, spec: Specification): Ledger {
   const inputs = new Map(events.input.map((input) => [input.id, input]))
   const reported = [...new Set(events.report.map(({ id }) => id))].filter((id) => !inputs.has(id))
-  const [ofInputs, ofReports] = [
-    nameIndexOf([...inputs.values()]),
-    nameIndexOf(reported.map((id) => ({ id, names: [] }))),
-  ]
+  const ofInputs = nameIndexOf([...inputs.values()])
+  const ofReports = nameIndexOf(reported.map((id) => ({ id, names: [] })))
   // An output can be both the result of an input, and a record that the application reports under an id of its own.
   const all = [ofInputs, ofReports].filter(({ size }) => size > 0).map((index) => matchesBySink(events, index, spec))
   const [matches = matchesBySink(events, ofInputs, spec)] = all

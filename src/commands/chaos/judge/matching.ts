@@ -44,7 +44,8 @@ export type NameIndex = ReadonlyMap<string, readonly { readonly field: string; r
 export function nameIndexOf(items: readonly Named[]): NameIndex {
   const index = new Map<string, { field: string; id: string }[]>()
   for (const ofTopic of groupedBy(items, ({ topic }) => topic).values()) {
-    const [columns, repeated] = [new Map<string, Map<string, string>>(), new Set<string>()]
+    const columns = new Map<string, Map<string, string>>()
+    const repeated = new Set<string>()
     for (const { id, names } of ofTopic)
       for (const [field, text] of [[ownId, id] as const, ...names]) {
         const column = cached(columns, field, () => new Map<string, string>())

@@ -27,7 +27,8 @@ function reportCounts({ report }: Events): (what: RunEvent<"report">["what"], id
 }
 
 export function inOrder({ events, inputs, stored }: Standing): Judged {
-  const [count, byId] = [reportCounts(events), new Map(inputs.map((input) => [input.id, input]))]
+  const count = reportCounts(events)
+  const byId = new Map(inputs.map((input) => [input.id, input]))
   const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
   const keyed = pairsIn(stored).flatMap(({ id, output }) => {
     const input = byId.get(id)
@@ -71,7 +72,8 @@ function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[]
         allowed: isTable ? same.length : (expected.get(signature)?.length ?? 1),
       }))
     })
-  const [count, ids] = [reportCounts(events), new Set(inputs.map(({ id }) => id))]
+  const count = reportCounts(events)
+  const ids = new Set(inputs.map(({ id }) => id))
   const pairs = pairsIn(stored).filter(({ output }) => isEvidence(spec, output.sink))
   return [...groupedBy(pairs, ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
     const [{ id }] = same

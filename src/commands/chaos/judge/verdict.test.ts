@@ -39,7 +39,8 @@ type Row = readonly [title: string, spec: Specification, steps: Step, says: stri
 const verdicts = (...table: Row[]): void =>
   test.each(table)("%s", (_, spec, steps, says) => expect(verdictText(runOf(spec, steps))).toContain(says))
 
-const [ab, kill] = [consumed("a b"), fault("kill")]
+const ab = consumed("a b")
+const kill = fault("kill")
 const whole = [ab, outputs("a b")]
 const withoutB = [ab, kill, outputs("a")]
 const waiting = [inputs("a b"), fetched(0, 2), committed(1), outputs("a")]
@@ -51,7 +52,8 @@ const overHttp = { input: undefined, load: "load" }
 const checking = (property: ApplicationProperty) => specOf({ properties: [property] }, whole)
 
 describe("loss", () => {
-  const [twoOutputs, inBoth] = [{ output: ["out", "audit"] }, [whole, outputs("a b", "audit")]]
+  const twoOutputs = { output: ["out", "audit"] }
+  const inBoth = [whole, outputs("a b", "audit")]
   const retried = [withoutB, uses("commits", "retry"), outputs("b", "retry")]
   const join = specOf({ input: ["in", "paid"] })
   const paid = inputs("a b", "paid")
@@ -109,10 +111,8 @@ describe("a database beside a topic", () => {
   const withLog = specOf({ processed: "done", properties: ["exactly-once"] }, [whole, logged("a b")])
   const tea = [request("tea"), rows("tea"), outputs("tea")]
   const teaById = [request("tea", "accepted", "x1"), rows("x1|tea"), outputs("x1")]
-  const [http, httpById] = [
-    specOf({ ...overHttp, results: "query" }, tea),
-    specOf({ ...overHttp, results: "query" }, teaById),
-  ]
+  const http = specOf({ ...overHttp, results: "query" }, tea)
+  const httpById = specOf({ ...overHttp, results: "query" }, teaById)
   const failed = [kill, request("jam", "unknown")]
   verdicts(
     ["half of a dual write", dual, [withoutB, rows("a b")], "at-least-once: b is in the results, but missing from out"],
@@ -131,8 +131,11 @@ describe("a database beside a topic", () => {
 })
 
 describe("other properties", () => {
-  const [order, once, clean] = [checking("order"), checking("exactly-once"), checking("clean-rebalance")]
-  const [commits, stop] = [checking("commits-catch-up"), fault("stop")]
+  const order = checking("order")
+  const once = checking("exactly-once")
+  const clean = checking("clean-rebalance")
+  const commits = checking("commits-catch-up")
+  const stop = fault("stop")
   const sentOnce = specOf({ input: undefined, properties: ["exactly-once"] })
   verdicts(
     ["an invented output", plain, [whole, kill, outputs("z")], "only-what-was-sent"],
@@ -231,7 +234,8 @@ describe("matching", () => {
 })
 
 describe("options that do not fit the application", () => {
-  const [http, sink] = [specOf(overHttp), specOf({ output: undefined })]
+  const http = specOf(overHttp)
+  const sink = specOf({ output: undefined })
   test.each<Row>([
     ["no connection", first, [], "--env NAME={broker}"],
     ["a port in use", first, exited({ error: "1", clash: "EADDRINUSE" }), "PORT={port}"],

@@ -25,7 +25,9 @@ export interface LockSetup
   readonly limits?: Limits
 }
 
-const [kind, ordinal, { shape }] = [z.enum(lockFaultNames), z.int().min(1), optionsSchema]
+const kind = z.enum(lockFaultNames)
+const ordinal = z.int().min(1)
+const { shape } = optionsSchema
 
 const fault = z
   .strictObject({

@@ -9,7 +9,8 @@ const proxiesMax = 9
 export const expectations = ["any-output", "each-output", "baseline"] as const
 export const restartPolicies = ["on-failure", "always", "never"] as const
 
-const [name, seconds] = [z.string().min(1), z.number().positive().max(86_400)]
+const name = z.string().min(1)
+const seconds = z.number().positive().max(86_400)
 const names = z.union([name, z.array(name)])
 const faultSpellings = [...new Set([...faultNames.map(faultLabel), ...faultNames])]
 const callback = z.custom((given) => typeof given === "function", "a function")

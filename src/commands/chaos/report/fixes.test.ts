@@ -21,13 +21,15 @@ import type { Specification } from "../judge/specification.ts"
 import { verdictOf } from "../judge/verdict.ts"
 import { fixOf } from "./fixes.ts"
 
-const [ab, kill] = [consumed("a b"), fault("kill")]
+const ab = consumed("a b")
+const kill = fault("kill")
 const whole = [ab, outputs("a b")]
 const lost = [ab, outputs("a")]
 const waiting = [inputs("a b"), outputs("a")]
 const stuck = [waiting, ended("stalled")]
 const skipped = [waiting, kill, latest(2), fetched(2, 2)]
-const [plain, baseline] = [specOf({}, whole), specOf({ expect: "baseline" }, whole)]
+const plain = specOf({}, whole)
+const baseline = specOf({ expect: "baseline" }, whole)
 const strict = specOf({ properties: ["order", "exactly-once", "clean-rebalance", "commits-catch-up"] })
 
 test.each<[fix: string | undefined, Specification, Step]>([

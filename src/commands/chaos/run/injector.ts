@@ -84,7 +84,8 @@ export class Injector {
       return
     journal.use("trigger", trigger)
     // Right after a broken connection, another such fault would hit only the new login.
-    const [last, output] = [journal.events.fault.at(-1), journal.events.output.at(-1)]
+    const last = journal.events.fault.at(-1)
+    const output = journal.events.output.at(-1)
     const isReconnecting = last?.fault.kind.startsWith("dependency") && last.number > (output?.number ?? 0)
     if (isReconnecting && this.#next?.kind.startsWith("dependency")) return
     if (this.#next && exchange.isResponse === afterHandling.includes(this.#next.kind))
@@ -156,7 +157,9 @@ export class Injector {
   }
 
   #strike({ instance: sender, request, exchange }: Occasion): void {
-    const [fault, fleet, topics] = [this.#next, this.#fleet, this.#topics]
+    const fault = this.#next
+    const fleet = this.#fleet
+    const topics = this.#topics
     if (fault === undefined) return
     const instance = [sender, ...fleet.living].find((one) => one?.status === "running" && one.isUp)
     const broker = request?.broker ?? 1 + (fault.count % this.#stage.cluster.brokers.length)

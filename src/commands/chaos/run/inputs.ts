@@ -25,7 +25,8 @@ export function generatedAt(
   const turn = Math.floor(position / burst)
   const [topic = "", index] = [input[turn % input.length], burst * Math.floor(turn / input.length) + (position % burst)]
   const idIn = (name = ""): string => `${name.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${idsAfter + index + 1}`
-  const [id, pair] = [idIn(topic), Math.floor(index / 2)]
+  const id = idIn(topic)
+  const pair = Math.floor(index / 2)
   const [key, lane] = properties.includes("order") ? [`key-${pair % 3}`, pair % 3] : [idIn(input[0]), pair]
   return { id, topic, key, partition: lane % widths(topic), value: JSON.stringify({ id, number: index + 1 }) }
 }
@@ -35,7 +36,8 @@ function placed(records: readonly GivenRecord[], { input }: RunSetup, widths: Wi
   const byKey = groupedBy(records, ({ id, key }) => id ?? contentOf(key))
   const lanes = new Map<string | number, number>()
   return records.map((record, index) => {
-    const [key, topic] = [contentOf(record.key), record.topic ?? input[0] ?? ""]
+    const key = contentOf(record.key)
+    const topic = record.topic ?? input[0] ?? ""
     const id = record.id ?? (key && !isBinary(key) && byKey.get(key)?.length === 1 ? key : `record ${index + 1}`)
     // A join may repartition one side, and then expects the other where Kafka's producer would put it.
     const lane =

@@ -51,7 +51,8 @@ export class Results {
   /** Returns why it failed. A result with fewer than `rowsMin` rows comes from asking a service that has stopped. */
   async #read(rowsMin = 0): Promise<string | undefined> {
     const { journal } = this.#stage
-    const [rows, counts] = [new Map<string, string>(), new Map<string, number>()]
+    const rows = new Map<string, string>()
+    const counts = new Map<string, number>()
     const error = await runShell(this.#stage, "--results", this.#command, {
       onLine(line) {
         if (line.trim() === "" || rows.size > rowsMax) return

@@ -81,7 +81,8 @@ export class Traffic {
 
   #seeFetch({ name: instance }: Instance, { body, broker, response, topicName }: CaughtRequest): void {
     const { journal, setup } = this.#stage
-    const [{ topics }, answer] = [body as RequestOf<"Fetch">, response as AnswerOf<"Fetch"> | undefined]
+    const { topics } = body as RequestOf<"Fetch">
+    const answer = response as AnswerOf<"Fetch"> | undefined
     for (const [row, asked] of topics.entries()) {
       const topic = topicName(asked)
       journal.use("reads", topic)

@@ -40,7 +40,8 @@ export class KafkaSearch extends Search<RunSetup, Played> {
   }
 
   protected trialOf(found: Failed<Played>): Trial<RunSetup, Played> {
-    const [{ timeout, startCost = 0 }, { mustRepeat }] = [this.calibration.setup, found.breach]
+    const { timeout, startCost = 0 } = this.calibration.setup
+    const { mustRepeat } = found.breach
     return {
       found,
       seconds: usualSeconds(startCost) / 2,

@@ -77,7 +77,8 @@ describe.each(general)("%s", (name) => {
 })
 
 describe("KAFKA-14617", () => {
-  const [trace, rule] = ["bugs/KAFKA-14617", "kraft.isrMemberEpochs=ignored"]
+  const trace = "bugs/KAFKA-14617"
+  const rule = "kraft.isrMemberEpochs=ignored"
 
   test("is reported by a default check, although the fix of a known bug removes it too", () => {
     const { verdict, storedTraces } = search(scenario("kraft", rule))

@@ -24,7 +24,8 @@ export function* resultsOf(
   const done = new Map<number, JobResult>()
   const metIn = new Map<string, number>()
   const kept: (readonly DifferingRun[])[] = []
-  let [begun, made] = [0, 0]
+  let begun = 0
+  let made = 0
   let lastNumber = Number.POSITIVE_INFINITY
   const isWanted = (position: number): boolean => position < list.length && list.numberAt(position) <= lastNumber
   const mayBegin = (): boolean => isWanted(begun) && begun < made + aheadMax && list.needs(list.numberAt(begun)) <= made

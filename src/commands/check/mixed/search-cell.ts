@@ -16,7 +16,8 @@ export function searchCell(
   const judged = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
   const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
   if (judged.length + ofHealing.length === 0) return {}
-  let [level, before] = [0, Number.POSITIVE_INFINITY]
+  let level = 0
+  let before = Number.POSITIVE_INFINITY
   let isSpent = false
   // It ends between two levels, so that its result does not depend on how the engine slices its work.
   const onProgress = ({ depth, evaluations = 0 }: Progress): void => {
@@ -24,7 +25,8 @@ export function searchCell(
     // In a whole scenario, one more level can cost ten times as much as all before it.
     const growth = of === "scenario" && before > 0 ? Math.max(1, evaluations / before) : 1
     isSpent ||= evaluations * growth > evaluationsMax
-    ;[level, before] = [depth, evaluations]
+    level = depth
+    before = evaluations
   }
   const report = exhaustive(model, judged, { maxStates, onProgress, shouldStop: () => isSpent || shouldStop() })
   const { states, bounds, provedDepth = 1 } = report

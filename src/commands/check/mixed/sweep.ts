@@ -83,7 +83,8 @@ export function newSweep(plan: Plan, subjects: Subjects, of: "faults" | "quorum"
     combinations[Math.floor((number % cellsInRound) / stages.length)] as Combination
 
   function cellAt(number: number, corrected: readonly string[]): Cell | undefined {
-    const [limits, stage] = [rounds[Math.floor(number / cellsInRound)], stages[number % stages.length]]
+    const limits = rounds[Math.floor(number / cellsInRound)]
+    const stage = stages[number % stages.length]
     if (limits === undefined || stage === undefined) return undefined
     const names = combinationAt(number).map((rank) => kinds[rank] as string)
     const times = (name: string): number => names.filter((one) => one === name).length

@@ -16,7 +16,8 @@ function decided(runs: number, words: readonly string[], secondsOf = (_run: numb
 }
 
 /** The runs of three seconds, and of a minute. */
-const [short, long] = [3 * 64, 60 * 64]
+const short = 3 * 64
+const long = 60 * 64
 
 test("a short check has one thread, and a long one soon gets all cores", () => {
   expect(decided(short, []).threads).toBe(1)

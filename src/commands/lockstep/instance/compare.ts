@@ -47,7 +47,8 @@ const unexplainedLockOuts = ({ rounds }: Tape, results: readonly Result[]): read
     if (lockedOut.length === 0) return []
     const locksOut = results.flatMap(({ scene, followed }) => (scene.index === index ? (followed?.locksOut ?? []) : []))
     if (lockedOut.every((broker) => locksOut.includes(broker))) return []
-    const [real, model] = [{ lockedOut }, { lockedOut: [...new Set(locksOut)] }]
+    const real = { lockedOut }
+    const model = { lockedOut: [...new Set(locksOut)] }
     const where = { topic: null, round: index, event: eventName(round, ""), story: rounds.slice(0, index + 1) }
     return [{ kind: "state", fields: ["lockedOut"], real, model, ...where }]
   })

@@ -56,7 +56,8 @@ function withPlacement(
 /** Client 1 sends one record to a broker. Its own actions must not run, so that the response stays in its channel. */
 export function sendRecord(state: DataPlane, partition: PartitionName, leader: BrokerId | null, write: Write): Sent {
   if (leader === null || !isUp(state, leader)) return { state, answerAt: () => "NO_LEADER" }
-  const [client, broker] = [clientProcess(1), brokerProcess(leader)]
+  const client = clientProcess(1)
+  const broker = brokerProcess(leader)
   const back = linkName(broker, client)
   const { record: value, acks } = write
   return {

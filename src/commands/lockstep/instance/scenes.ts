@@ -32,7 +32,8 @@ export function scenesOf({ cluster, rounds }: Tape): readonly Scene[] {
   const winners = winnersOf(rounds)
   return rounds.map((round, index): Scene => {
     const { server } = round
-    const [before, hadQuorum] = [seen, hasMajority()]
+    const before = seen
+    const hadQuorum = hasMajority()
     seen = round.topics ?? seen
     away = away.filter(({ role, id }) => role !== server?.role || id !== server.id)
     if (server !== undefined && leaves(server)) away = [...away, server]

@@ -42,7 +42,8 @@ export function enactWithPauses(
 function isPossible(setting: Setting, before: Progress, event: OutsideEvent): boolean {
   const { state, hasQuorum } = before.situation
   const { paused, held } = pausesIn(before)
-  const [broker, timer] = [brokerOf(event), timerOf(event)]
+  const broker = brokerOf(event)
+  const timer = timerOf(event)
   if (event.action === "Pause")
     return hasQuorum && staysUp(state, broker) && !paused.includes(broker) && controllerIn(setting, state) !== broker
   if (event.action === "Resume") return paused.includes(broker)

@@ -9,7 +9,8 @@ import { enactWithPauses, pausesIn } from "./enact.ts"
 import { brokerOf, isKill, pause, resume } from "./events.ts"
 
 /** The search gives up after so many pauses in one plan, or so many events in all. That takes a few seconds. */
-const [pausesMax, eventsMax] = [3, 1500]
+const pausesMax = 3
+const eventsMax = 1500
 
 /** The beginning of a plan. */
 interface Draft {

@@ -16,7 +16,8 @@ const longSessionMs = 60_000
 
 /** The longest time for which the cluster must not notice that a broker is paused or killed. */
 function longestSilenceMs(cues: readonly Cue[]): number {
-  let [now, longest] = [0, 0]
+  let now = 0
+  let longest = 0
   const silences = new Silences(() => now)
   for (const cue of cues) {
     if (!cue.isInPause) silences.clear()

@@ -24,7 +24,8 @@ export interface Clock {
 }
 
 /** The pause between two looks, and how often servers must have emptied their queues before work counts as stuck. */
-const [pauseMs, flushesIfStuck] = [150, 5]
+const pauseMs = 150
+const flushesIfStuck = 5
 
 /** Finds rest: no work is left, and the state is the same before and after the servers empty their queues. */
 export class RestFinder {

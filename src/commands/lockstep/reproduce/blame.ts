@@ -42,7 +42,8 @@ export function timingObstacle(trace: Trace, length: number): Obstacle | undefin
         ? `${name} is violated only if the messages after the last step arrive in a certain order.`
         : `${name} is violated only for a moment. The violation is gone once the cluster has settled.`,
     )
-  let [gone, shown] = [0, length]
+  let gone = 0
+  let shown = length
   while (shown - gone > 1) {
     const middle = (gone + shown) >> 1
     if (showsAtRest(trace, steps, middle)) shown = middle

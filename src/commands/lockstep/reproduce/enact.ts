@@ -93,7 +93,8 @@ function withCues(
   begun: Begun,
   situation: Situation,
 ): Progress {
-  const [from, { state }] = [before.situation.state, situation]
+  const from = before.situation.state
+  const { state } = situation
   const moves = movesOf(event, {
     before: setting.metadata(from),
     after: setting.metadata(state),

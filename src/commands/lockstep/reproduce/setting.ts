@@ -63,7 +63,8 @@ export function settingFor(trace: Trace, release: string): Setting {
   const config = hasOneController(real)
     ? ({ ...real, budgets: { ...real.budgets, ...forFailovers } } as KafkaConfig)
     : real
-  const [mode, brokers] = [modeOf(trace), own.kafka.brokers + own.kafka.spareBrokers]
+  const mode = modeOf(trace)
+  const brokers = own.kafka.brokers + own.kafka.spareBrokers
   const { name } = trace.property
   const all = propertiesByName(trace.system, config) as readonly Property<DataPlane>[]
   const parts = all.filter((one) => one.kind === "afterHealing" && one.partOf?.name === name)

@@ -183,7 +183,8 @@ function shapeOf(text: string): string {
 export function refuseTemplate(text: string, file: string): void {
   // Only a cluster writes `resourceVersion`.
   if (!/\{[{%]/.test(text) || /^ +resourceVersion: /m.test(text)) return
-  let [line, blockIndent] = [0, Infinity]
+  let line = 0
+  let blockIndent = Infinity
   for (const [, indent = "", rest = ""] of text.matchAll(/^( *)(.*)$/gm)) {
     line += 1
     if (rest === "" || indent.length > blockIndent) continue

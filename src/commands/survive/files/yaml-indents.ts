@@ -12,11 +12,13 @@ export function indented({ text, offsetOf }: Piece, longest: number): Piece | un
   const parts: string[] = []
   /** Where each indented line starts in the old text, and how many spaces were added up to there. */
   const shifts: { readonly at: number; readonly added: number }[] = []
-  let [copied, added] = [0, 0]
+  let copied = 0
+  let added = 0
   for (const { start, end, column } of enclosedIn(text))
     for (const { index, 1: spaces = "" } of text.slice(start, end).matchAll(/\n( *)(?=[^\n ])/g)) {
       if (spaces.length > column) continue
-      const [at, missing] = [start + index + 1, column + 1 - spaces.length]
+      const at = start + index + 1
+      const missing = column + 1 - spaces.length
       added += missing
       if (text.length + added > longest) return undefined
       parts.push(text.slice(copied, at), " ".repeat(missing))
@@ -25,7 +27,8 @@ export function indented({ text, offsetOf }: Piece, longest: number): Piece | un
     }
   if (added === 0) return undefined
   const before = (index: number): number => {
-    let [low, high] = [0, shifts.length]
+    let low = 0
+    let high = shifts.length
     while (low < high) {
       const middle = (low + high) >> 1
       const { at = 0, added = 0 } = shifts[middle] ?? {}
@@ -39,7 +42,8 @@ export function indented({ text, offsetOf }: Piece, longest: number): Piece | un
 
 /** The values in quotes or brackets, each with the column of its key or dash. */
 function* enclosedIn(text: string): Generator<{ start: number; end: number; column: number }> {
-  let [column, isInText] = [-1, false]
+  let column = -1
+  let isInText = false
   for (let at = 0; at < text.length; at = text.indexOf("\n", at) + 1 || text.length) {
     head.lastIndex = at
     const [all = "", spaces = "", dashes = "", key] = head.exec(text) ?? []
@@ -56,7 +60,9 @@ function* enclosedIn(text: string): Generator<{ start: number; end: number; colu
 
 /** The index after the quote or the bracket that closes the one at `start`. */
 function endOf(text: string, start: number): number {
-  let [depth, quote, previous] = [0, "", ","]
+  let depth = 0
+  let quote = ""
+  let previous = ","
   for (let at = start; at < text.length; at += 1) {
     const sign = text.charAt(at)
     if (quote !== "") {

@@ -161,7 +161,8 @@ class Reader {
       // What an alias stands for may be far away. Its use is what the reader looks for.
       return new YamlPart(file, outerLine, anchor.part)
     }
-    const [before, line] = [this.#size, this.#lineOf(node, piece)]
+    const before = this.#size
+    const line = this.#lineOf(node, piece)
     this.#size += 1
     const part = new YamlPart(file, line, this.#content(node, piece, line))
     if (node.anchor !== undefined) this.#anchors.set(node.anchor, { part, size: this.#size - before })
@@ -187,7 +188,8 @@ class Reader {
   }
 
   #entries(pairs: readonly Pair<Node | null, Node | null>[], piece: Piece, line: number): Map<string, YamlPart> {
-    const [own, merged] = [new Map<string, YamlPart>(), new Map<string, YamlPart>()]
+    const own = new Map<string, YamlPart>()
+    const merged = new Map<string, YamlPart>()
     for (const { key, value } of pairs) {
       const { text: name, line: keyLine } = this.#part(key, piece, line)
       const part = this.#part(value, piece, keyLine)

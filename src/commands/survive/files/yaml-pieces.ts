@@ -47,7 +47,8 @@ function* objectsIn(document: Piece): Generator<Piece> {
 
 /** The brackets and commas of JSON outside its strings, each with the number of brackets around it. */
 function* signsIn(text: string): Generator<{ readonly index: number; readonly depth: number; readonly sign: string }> {
-  let [depth, isInString] = [0, false]
+  let depth = 0
+  let isInString = false
   for (let index = 0; index < text.length; index += 1) {
     const sign = text.charAt(index)
     if (sign === '"') isInString = !isInString
@@ -64,7 +65,8 @@ export function listIn(document: Piece): CutList | undefined {
   if (text.length <= batchSize) return undefined
   const isFlow = isJson(text)
   const bounds = isFlow ? jsonBounds(text) : blockBounds(text)
-  const [first, last] = [bounds[0], bounds.at(-1)]
+  const first = bounds[0]
+  const last = bounds.at(-1)
   if (first === undefined || last === undefined) return undefined
   const batches: Piece[] = []
   let start = first
@@ -118,7 +120,9 @@ export function lineFinder(text: string): (offset: number) => number {
     const found = text.indexOf("\n", start)
     return found < 0 ? Number.POSITIVE_INFINITY : found
   }
-  let [line, start, end] = [1, 0, endOf(0)]
+  let line = 1
+  let start = 0
+  let end = endOf(0)
   return (offset) => {
     for (; offset > end; line += 1) {
       start = end + 1

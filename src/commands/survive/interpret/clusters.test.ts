@@ -47,7 +47,8 @@ describe("processes belong together", () => {
   test("by their voters, in files of their own", () => {
     const file = (id: number, voters: string) =>
       `node.id=${id}\nprocess.roles=${combined}\ncontroller.quorum.voters=${voters}\n`
-    const [east, west] = ["1@e1:9093,2@e2:9093,3@e3:9093", "1@w1:9093,2@w2:9093"]
+    const east = "1@e1:9093,2@e2:9093,3@e3:9093"
+    const west = "1@w1:9093,2@w2:9093"
     expect(shapes(file(1, east), file(2, east), file(1, west))).toEqual([
       [3, 3],
       [2, 2],

@@ -50,7 +50,8 @@ export function clustersOf(processes: readonly Configured[]): readonly Processes
   const kafka = processes.filter(({ kind }) => kind === "broker")
   const servers = processes.filter(({ kind }) => kind === "zookeeper")
   const ensembles = ensemblesIn(servers)
-  const [resolveServer, resolveKafka] = [resolverFor(servers), resolverFor(kafka)]
+  const resolveServer = resolverFor(servers)
+  const resolveKafka = resolverFor(kafka)
   const used = new Map<Configured, Sets>()
   const ensemblesOf = (process: Configured): Sets =>
     cached(used, process, () => {

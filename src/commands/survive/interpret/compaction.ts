@@ -19,7 +19,8 @@ type Field = keyof typeof fields
 /** No verdict depends on these settings, so an invalid one gets a note instead of an error. */
 function valueIn(setting: Setting | undefined, field: Field, findings: Findings, topic?: string): string | undefined {
   if (setting === undefined) return undefined
-  const [{ name, value }, { standard, valid, expected }] = [setting, fields[field]]
+  const { name, value } = setting
+  const { standard, valid, expected } = fields[field]
   if (!valid.test(value)) {
     findings.note(setting, `${name}: expected ${expected}, found ${cut(value, 80)}. The default is assumed`)
     return undefined
@@ -44,7 +45,8 @@ export function downtimeLimitsOf(
       return own === undefined ? defaults : [own]
     }
   }
-  const [policiesOf, retentionsOf] = [reader("cleanupPolicy"), reader("deleteRetention")]
+  const policiesOf = reader("cleanupPolicy")
+  const retentionsOf = reader("deleteRetention")
   const internal = Object.values(internalTopicsOf(layout)).flat()
   const compacted = layout.topics.filter((topic) => policiesOf(topic).some((policy) => policy.includes("compact")))
   const replicated = [...new Set([...compacted, ...internal])].filter(

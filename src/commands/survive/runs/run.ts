@@ -139,7 +139,8 @@ export function after(run: Run, incident: Incident): Run | undefined {
 /** ZooKeeper's servers are processes of the model. It has all controllers as one process, so they are counted here. */
 function quorumChange(before: Run, now: Run, gone: readonly Server[]): NonNullable<Event["quorum"]> {
   if (before.driver.hasZooKeeper) return "none"
-  const [was, is] = [quorumIn(before), quorumIn(now)]
+  const was = quorumIn(before)
+  const is = quorumIn(now)
   if (was === is) return is !== "none" && gone.some(({ seat }) => seat !== undefined) ? "failover" : "none"
   return ({ none: "lost", outside: "back", inside: "inside" } as const)[is]
 }

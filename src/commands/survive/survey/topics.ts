@@ -25,7 +25,8 @@ interface Topics {
 export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMinimum: boolean): Promise<Topics> {
   const { connection, place } = visit
   const sorted = listed.toSorted((a, b) => (a.name < b.name ? -1 : 1))
-  const [sound, broken] = [sorted.filter(isSound), sorted.filter((topic) => !isSound(topic))]
+  const sound = sorted.filter(isSound)
+  const broken = sorted.filter((topic) => !isSound(topic))
   if (broken.length > 0)
     visit.note(`the cluster returned no valid partitions for ${list(namesOf(broken), 3)}`, "unseen")
   const configs = await configsOf(connection, "topic", namesOf(sound), topicSettings)

@@ -68,8 +68,10 @@ export class Phase {
 
   async #stages(): Promise<void> {
     const { fault, shouldStop } = this.#plan
-    const [course, workload] = [this.#course, this.#workload]
-    const [isLate, isTimeToRead] = [after(this.#limit), after(0.65 * this.#limit)]
+    const course = this.#course
+    const workload = this.#workload
+    const isLate = after(this.#limit)
+    const isTimeToRead = after(0.65 * this.#limit)
     const unprepared = await new Deadline(() => isTimeToRead() || shouldStop()).run((one) => workload.prepare(one))
     if (unprepared !== undefined) {
       course.unfinished = `timed out waiting for ${unprepared}`

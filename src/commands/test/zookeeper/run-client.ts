@@ -128,7 +128,8 @@ export class RunClient implements Client {
       create2: this.#offer.create2 && isOdd && f === "create",
       getChildren2: this.#offer.getChildren2 && !isOdd,
     }
-    const [line, sent] = [this.#line(session), wireOperation(this.#root, operation)]
+    const line = this.#line(session)
+    const sent = wireOperation(this.#root, operation)
     const reply = await (f === "sync" ? line.sync(this.#lastWrite) : line.send(requests.operation(sent, forms)))
     if (["create", "set", "delete", "multi"].includes(f)) this.#written(reply)
     const answer = saidIn(this.#root, operation, reply, (id) => this.#ownerOf(id))
@@ -141,7 +142,8 @@ export class RunClient implements Client {
   }
 
   async #pipeline({ session, path: inRun, values }: Operations["pipeline"]["request"]): Promise<Fields> {
-    const [line, path] = [this.#line(session), onServer(this.#root, inRun)]
+    const line = this.#line(session)
+    const path = onServer(this.#root, inRun)
     const operations = values.flatMap((value) => [{ f: "set", path, value } as const, { f: "get", path } as const])
     const replies = await Promise.all(operations.map((operation) => line.send(requests.operation(operation))))
     const { zxid } = this.#written(replies.at(-2) as Reply)

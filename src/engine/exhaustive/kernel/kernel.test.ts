@@ -32,7 +32,8 @@ const reference = (source: Source, options: ExhaustiveOptions = {}) => search(so
 
 /** Returns a function that says which loops have made rounds since this call. */
 function watchLoops() {
-  const [kernel, mailboxes] = [vi.spyOn(KernelLoops.prototype, "round"), vi.spyOn(MailboxLoops.prototype, "round")]
+  const kernel = vi.spyOn(KernelLoops.prototype, "round")
+  const mailboxes = vi.spyOn(MailboxLoops.prototype, "round")
   return () => ({ kernel: kernel.mock.calls.length > 0, typeScript: mailboxes.mock.calls.length > 0 })
 }
 

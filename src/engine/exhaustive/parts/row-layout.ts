@@ -90,7 +90,8 @@ export function repack(
 ): void {
   const row = new Int32Array(to.word.length)
   for (let i = 0; i < count; i += 1) {
-    const [a, b] = [i * step.from, i * step.to]
+    const a = i * step.from
+    const b = i * step.to
     for (let word = 0; word < step.head; word += 1) target[b + word] = source[a + word] as number
     unpack(from, source, a + step.head, row)
     pack(to, row, target, b + step.head)

@@ -7,7 +7,8 @@ const logOf = (words: number) => sharedLog(new Int32Array(new SharedArrayBuffer(
 
 test("all threads read the words in the order in which they were written", () => {
   const memory = new Int32Array(new SharedArrayBuffer(400))
-  const [writer, reader] = [sharedLog(memory), sharedLog(memory)]
+  const writer = sharedLog(memory)
+  const reader = sharedLog(memory)
   expect(writer.append([1, -2, 2 ** 31 - 1])).toBe(true)
   expect(writer.append([])).toBe(true)
   expect(writer.append([-(2 ** 31)])).toBe(true)

@@ -24,7 +24,8 @@ test.each([
 
 test("the first thread can stop while the others have not started", () => {
   const place = newMeetingPlace(2)
-  const [first, second] = [newMeeting(place, 2, () => true), newMeeting(place, 2)]
+  const first = newMeeting(place, 2, () => true)
+  const second = newMeeting(place, 2)
   expect(second.isStopping()).toBe(false)
   expect(() => first.waitForAll()).toThrow(StoppedAtStart)
   expect(second.isStopping()).toBe(true)

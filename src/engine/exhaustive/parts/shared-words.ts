@@ -25,7 +25,8 @@ export const updated = (words: Int32Array): Int32Array =>
 /** The same words, and more of them: at least `least`. Undefined where there is no memory for them. */
 export function grown(words: Int32Array, least: number): Int32Array | undefined {
   const { buffer } = words
-  const [now, wanted] = [buffer.byteLength, least * 4]
+  const now = buffer.byteLength
+  const wanted = least * 4
   if (wanted <= now) return updated(words)
   if (!(buffer instanceof SharedArrayBuffer) || wanted > buffer.maxByteLength) return undefined
   try {

@@ -36,7 +36,8 @@ export class StateNumbers {
 
   /** The index of the first state that has at least this number. */
   from(global: number): number {
-    let [from, to] = [0, this.#store.count]
+    let from = 0
+    let to = this.#store.count
     while (from < to) {
       const middle = (from + to) >>> 1
       if (this.globalOf(middle) < global) from = middle + 1
@@ -63,7 +64,8 @@ export class StateNumbers {
     const at = new Int32Array(threads)
     const count = countOf(this.#me)
     for (let i = 0; i < count; i += 1) {
-      const [parent, ordinal] = [keys[i * 2] as number, keys[i * 2 + 1] as number]
+      const parent = keys[i * 2] as number
+      const ordinal = keys[i * 2 + 1] as number
       let global = base + i
       for (let thread = 0; thread < threads; thread += 1) {
         if (thread === this.#me) continue

@@ -29,7 +29,8 @@ export function sendStates(
   first: number,
   end: number,
 ): void {
-  const [from, to] = [stateNumbers.from(first), stateNumbers.from(end)]
+  const from = stateNumbers.from(first)
+  const to = stateNumbers.from(end)
   const mailbox = enlarge(board.mailboxes, me * board.threads, (to - from) * (sentHead + store.layout.words))
   let at = 0
   for (let index = from; index < to; index += 1) {

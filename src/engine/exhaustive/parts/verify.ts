@@ -46,7 +46,8 @@ export function newVerifier<S extends object>(rowModel: RowModel<S>, canon: Cano
           return `${rowModel.transitions.stepOf(transition).action} ${next.subarray(0, rowModel.catalogue.slots.length).join()}`
         })
         .sort()
-    const [ours, theirs] = [results(row), results(image)]
+    const ours = results(row)
+    const theirs = results(image)
     const odd = [...ours.filter((one) => !theirs.includes(one)), ...theirs.filter((one) => !ours.includes(one))][0]
     if (odd === undefined && ours.length === theirs.length) return
     const action = odd?.split(" ", 1)[0] ?? "some action"

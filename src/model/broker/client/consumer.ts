@@ -134,7 +134,8 @@ export function startOver(kafka: Kafka, client: Draft<Client>, partition: Partit
  */
 export function forgetPreferred(client: Draft<Client>, metadata: Metadata): void {
   for (const partition of Object.keys(client.preferred)) {
-    const [before, after] = [client.metadata?.partitions[partition], metadata.partitions[partition]]
+    const before = client.metadata?.partitions[partition]
+    const after = metadata.partitions[partition]
     if (before?.leader !== after?.leader || before?.leaderEpoch !== after?.leaderEpoch)
       delete client.preferred[partition]
   }

@@ -61,7 +61,8 @@ export function needsMetadata(kafka: Kafka, state: Visible<DataPlane>, name: Pro
   if (findsFollower(kafka, client, metadata)) return true
   const { partitions } = metadata
   for (const partition in partitions) {
-    const [known, answer] = [client.metadata.partitions[partition], partitions[partition]]
+    const known = client.metadata.partitions[partition]
+    const answer = partitions[partition]
     if (answer === undefined || leaderNamedBy(kafka, metadata, answer) === null) continue
     if (known !== undefined && !isNewer(kafka, answer, known)) continue
     if (known?.leader == null || !canReach(state, name, known.leader)) return true

@@ -44,8 +44,11 @@ export function producerState<Marker>(
 ): ProducerState<Marker> | null {
   const batches: ProducerState["batches"][number][] = []
   // A producer outside the model can use one id both inside and outside transactions.
-  const [name, number] = [`${id}`, Number(id)]
-  let [producerEpoch, isComplete, isOpen] = [-1, false, false]
+  const name = `${id}`
+  const number = Number(id)
+  let producerEpoch = -1
+  let isComplete = false
+  let isOpen = false
   let lastMarker: ProducerState<Marker>["lastMarker"] = null
   /** Takes the last record of a batch, or a marker. */
   function take(epoch: number, { sequence, isExpired }: Partial<Header>, offset: number, delta = 0): void {

@@ -12,7 +12,8 @@ export function clientNews(
   { told, source }: { readonly told: string | undefined; readonly source: unknown },
 ): readonly Happening[] {
   return Object.entries(after.clients).flatMap(([name, is]) => {
-    const [who, was] = [processText(name), before.clients[name] ?? is]
+    const who = processText(name)
+    const was = before.clients[name] ?? is
     const learned = metadataNews(was, is, partition, source === undefined ? "" : ` from broker ${source}`)
     return [
       ...[...readNews(before, after, `${name}/${partition}`), ...ownNews(was, is, partition)].map((does) => ({
@@ -36,7 +37,8 @@ export function acknowledgements(before: DataPlane, after: DataPlane, partition:
 }
 
 function readNews({ history: was }: DataPlane, { history: is }: DataPlane, key: string): readonly string[] {
-  const [record, end] = [is.lastRead[key], is.latestOffsets[key]?.offset]
+  const record = is.lastRead[key]
+  const end = is.latestOffsets[key]?.offset
   return [
     ...(record && record !== was.lastRead[key] ? [`reads ${recordText(record)} at offset ${record.offset}`] : []),
     ...those([end !== was.latestOffsets[key]?.offset, `learns that the log ends at offset ${end}`]),
@@ -64,7 +66,8 @@ function metadataNews(
   partition: PartitionName,
   from: string,
 ): readonly string[] {
-  const [was, is] = [old?.partitions[partition], now?.partitions[partition]]
+  const was = old?.partitions[partition]
+  const is = now?.partitions[partition]
   const isNew = was?.leader !== is?.leader || was?.leaderEpoch !== is?.leaderEpoch
   const leader = is?.leader == null ? "there is no leader" : `broker ${is.leader} leads in epoch ${is.leaderEpoch}`
   return those(

@@ -5,8 +5,11 @@ import { filled } from "../../story-parts.ts"
 import type { ClientMessage, ControllerMessage, FetchMessage } from "../messages.ts"
 import { asController, type IsTold, messageName } from "./messages.ts"
 
-const [broker, client, controller] = ["broker {broker}", "client {client}", "controller {controller}"]
-const [leader, follower] = ["broker {leader}", "broker {follower}"]
+const broker = "broker {broker}"
+const client = "client {client}"
+const controller = "controller {controller}"
+const leader = "broker {leader}"
+const follower = "broker {follower}"
 
 /** Of steps that handle a message: who receives it, what it is, and who has sent it. */
 const messages: Readonly<Record<string, readonly [to: string, message: string, from: string]>> = {
@@ -66,7 +69,8 @@ export function refusals(
     all.slice(before[link]?.length).flatMap((message): Happening[] => {
       const error = errorIn(message)
       if (error === undefined || !("partition" in message) || !isTold(message.partition)) return []
-      const [from, to] = [processText(ends(link).from), processText(ends(link).to)]
+      const from = processText(ends(link).from)
+      const to = processText(ends(link).to)
       const isOfController = message.kind === "AlterPartitionResponse"
       const who = !isOfController ? from : from === "controller" ? "the controller" : asController(from)
       const what =

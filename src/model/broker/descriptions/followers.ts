@@ -42,7 +42,8 @@ function divergenceNews(was: Replica | null, is: Replica, source: Replica, respo
         (entry, at) => at >= Math.max(from, source.logStart) && at < to && entry?.value !== source.log[at]?.value,
       ),
     )
-  const [all, passed] = [foreign(0, is.log.length), foreign(was?.highWatermark ?? 0, is.highWatermark)]
+  const all = foreign(0, is.log.length)
+  const passed = foreign(was?.highWatermark ?? 0, is.highWatermark)
   if (is.leaderEpoch !== was?.leaderEpoch || !was.inUse) return those([all, keeps(all)])
   const hasTruncated = was.fetcher?.state === "truncating" && is.fetcher?.state === "fetching"
   return those(

@@ -14,7 +14,8 @@ export interface Copy {
 
 /** What a leader commits, and when its view of the ISR parts from the stored one. */
 export function leaderNews(was: Replica | null, is: Replica, state: DataPlane, copy: Copy): readonly string[] {
-  const [old, now] = [was?.leadership?.isr, is.leadership?.isr]
+  const old = was?.leadership?.isr
+  const now = is.leadership?.isr
   const isMisled = old && now && !isSameSet(old, now) && !isSameSet(now, copy.stored?.isr ?? now)
   const asked =
     was?.leaderEpoch === is.leaderEpoch && is.leadership?.pending === null ? was.leadership?.pending?.isr : undefined

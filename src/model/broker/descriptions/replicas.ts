@@ -10,7 +10,8 @@ import { recordNews, recordsText } from "./records.ts"
 /** What became of a broker's replica of a partition. */
 export function replicaNews(before: DataPlane, after: DataPlane, copy: Copy): readonly Happening[] {
   const name = replicaName(copy.broker, copy.partition)
-  const [was, is] = [before.replicas[name] ?? null, after.replicas[name] ?? null]
+  const was = before.replicas[name] ?? null
+  const is = after.replicas[name] ?? null
   const who = `broker ${copy.broker}`
   const wasUp = isUp(before, copy.broker)
   if (was === is || !isUp(after, copy.broker)) return []

@@ -12,7 +12,8 @@ export const storedIn = ({ partitions }: StoredMetadata, partition: PartitionNam
 export function topicNews(old: StoredMetadata, now: StoredMetadata, partition: PartitionName): readonly Happening[] {
   const topic = topicOf(partition)
   const who = `topic ${topic}`
-  const [was, is] = [old.topics[topic], now.topics[topic]]
+  const was = old.topics[topic]
+  const is = now.topics[topic]
   if (is === undefined) return those([was, { who, does: "is deleted" }])
   const [had, has] = [was, is].map((one) => one?.assignment[indexOf(partition)]?.join())
   const target = storedIn(now, partition)?.target.join() ?? has

@@ -10,12 +10,15 @@ import { storedIn } from "./stored.ts"
 /** Where the knowledge of the client that a property is about differs from the cluster at rest. */
 export function stuckClient(state: DataPlane, metadata: StoredMetadata, where: Where): readonly string[] {
   const name = clientTold(where) ?? ""
-  const [client, stored] = [state.clients[name], storedIn(metadata, String(where.partition))]
+  const client = state.clients[name]
+  const stored = storedIn(metadata, String(where.partition))
   if (!client?.metadata || stored === undefined) return []
   const who = processText(name).replace("c", "C")
   const { partition, leader, leaderEpoch, topicId } = stored
   const { brokers, partitions } = client.metadata
-  const [known, preferred, position] = [partitions[partition], client.preferred[partition], client.positions[partition]]
+  const known = partitions[partition]
+  const preferred = client.preferred[partition]
+  const position = client.positions[partition]
   const isCutOff = brokers.length > 0 && !brokers.some((broker) => canReach(state, name, broker))
   const isAhead = known !== undefined && known.leaderEpoch > leaderEpoch
   const end = state.replicas[`${leader}/${partition}`]?.log.length ?? 0

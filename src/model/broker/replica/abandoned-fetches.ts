@@ -46,7 +46,8 @@ function nameTopic(
   { broker, partition, topicId }: Deleted,
   leader: BrokerId,
 ): void {
-  const [me, other] = [brokerProcess(broker), brokerProcess(leader)]
+  const me = brokerProcess(broker)
+  const other = brokerProcess(leader)
   const requests = fetchChannels[linkName(me, other)]?.filter((message) => !("result" in message)) ?? []
   const responses = fetchChannels[linkName(other, me)]?.filter((message) => "result" in message) ?? []
   for (const message of [...requests, ...responses]) if (message.partition === partition) message.topicId ??= topicId

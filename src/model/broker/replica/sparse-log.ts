@@ -16,7 +16,8 @@ export function logFrom<Entry>(start: number, entries: readonly Entry[] = []): (
 
 /** The first offset after the holes. A reader of a whole log begins there. */
 export function firstKept(log: readonly unknown[]): number {
-  let [low, high] = [0, log[0] === undefined ? log.length : 0]
+  let low = 0
+  let high = log[0] === undefined ? log.length : 0
   while (low < high) {
     const middle = Math.floor((low + high) / 2)
     if (log[middle] === undefined) low = middle + 1

@@ -21,7 +21,8 @@ import { joinsInVain } from "./timeouts.variants.ts"
 
 /** Whether a process has a member id, or will get it from a response that is on its way. */
 function isInUse(state: GroupView, broker: BrokerId, id: string): boolean {
-  const [own, connection] = [state.consumers[consumerOf(id)], state.connections[consumerOf(id)]]
+  const own = state.consumers[consumerOf(id)]
+  const connection = state.connections[consumerOf(id)]
   const isComing = ({ request, response }: GroupCall): boolean => {
     if (typeof response !== "string") return response.memberId === id
     if (!("memberId" in request)) return false
@@ -39,7 +40,8 @@ function isInUse(state: GroupView, broker: BrokerId, id: string): boolean {
 
 /** There is no clock. A timer can run out only while the coordinator hears nothing of its members, and then it must. */
 function isSilent(state: GroupView, broker: BrokerId, id: string): boolean {
-  const [own, connection] = [state.consumers[consumerOf(id)], state.connections[consumerOf(id)]]
+  const own = state.consumers[consumerOf(id)]
+  const connection = state.connections[consumerOf(id)]
   return (
     own?.status === "paused" ||
     own?.isOverdue === true ||

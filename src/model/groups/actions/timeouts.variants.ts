@@ -9,6 +9,7 @@ export function joinsInVain({ config }: GroupWorld, state: GroupView, broker: Br
   const isKnown = group.members.some((one) => one.memberId === id && one.protocols === null && one.previousEpoch > 0)
   const isRefused = ({ response }: GroupCall): boolean =>
     typeof response === "string" ? response === "sent" : response.error !== "NONE"
-  const [own, connection] = [state.consumers[consumerOf(id)], state.connections[consumerOf(id)]]
+  const own = state.consumers[consumerOf(id)]
+  const connection = state.connections[consumerOf(id)]
   return isKnown && own?.phase !== "stable" && (connection?.calls.every(isRefused) ?? true)
 }

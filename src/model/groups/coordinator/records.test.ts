@@ -64,7 +64,8 @@ test("a stable fetch withholds only partitions with a pending offset, even a rep
 })
 
 test("a compacted prefix is short, and gives the same groups and producers", () => {
-  const [partition, producer] = [fc.constantFrom("t-0", "t-1"), fc.constantFrom(1, 2)]
+  const partition = fc.constantFrom("t-0", "t-1")
+  const producer = fc.constantFrom(1, 2)
   const offsets = fc.dictionary(partition, fc.nat(9), { minKeys: 1 })
   const logs = fc.array(
     fc.oneof(

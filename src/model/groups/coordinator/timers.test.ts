@@ -7,7 +7,8 @@ import { durationOf, renewsSession, timersOf } from "./timers.ts"
 
 const from = { memberId: "a", instanceId: null, generation: 1 }
 const commit = { kind: "OffsetCommit", ...from, offsets: {} } as const
-const [classic, modern] = [emptyClassicGroup(), emptyConsumerGroup(1)]
+const classic = emptyClassicGroup()
+const modern = emptyConsumerGroup(1)
 
 test.each<readonly [string, boolean, Group, GroupInput, GroupError]>([
   ["a heartbeat during a rebalance", true, classic, { kind: "Heartbeat", ...from }, "REBALANCE_IN_PROGRESS"],

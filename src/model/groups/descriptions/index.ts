@@ -119,7 +119,8 @@ function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grou
     limit: config.consumers[consumer]?.client === "kafkajs" ? "its session timeout" : "max.poll.interval.ms",
     lacking: lost ? ", which lacks the end of the log" : ", which has the whole log",
   }
-  const [client, server] = [`consumer ${consumer}`, laneOf(lane, broker ?? connection?.broker)]
+  const client = `consumer ${consumer}`
+  const server = laneOf(lane, broker ?? connection?.broker)
   const arrow = {
     HandleGroupRequest: { from: client, to: server, says: nextCall(before, consumer)?.request.kind ?? "" },
     HandleLateGroupRequest: { from: client, to: server, says: fields.late },

@@ -13,14 +13,18 @@ const offsetsText = (offsets: Offsets, partitions: readonly PartitionName[]): st
 
 /** What a coordinator has changed, as clauses without their subject. */
 export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): readonly string[] {
-  const [old, now] = [holdersIn(before.group), holdersIn(group)]
-  const [oldIds, ids] = [old.map(({ memberId }) => memberId), now.map(({ memberId }) => memberId)]
-  const [gone, come] = [without(oldIds, ids).map(consumerOf), without(ids, oldIds).map(consumerOf)]
+  const old = holdersIn(before.group)
+  const now = holdersIn(group)
+  const oldIds = old.map(({ memberId }) => memberId)
+  const ids = now.map(({ memberId }) => memberId)
+  const gone = without(oldIds, ids).map(consumerOf)
+  const come = without(ids, oldIds).map(consumerOf)
   const stateOf = (one: Group | null): string | undefined => (one?.type === "classic" ? one.state : undefined)
   const committed = partitionsIn(offsets).filter((one) => offsets[one] !== before.offsets[one])
   const shares = now.flatMap(({ memberId, held }) => {
     const had = old.find((one) => one.memberId === memberId)?.held ?? []
-    const [gained, freed] = [without(held, had), without(had, held)]
+    const gained = without(held, had)
+    const freed = without(had, held)
     return those(
       [freed.length > 0, `revokes ${listed(freed)} from ${consumerOf(memberId)}`],
       [gained.length > 0, `assigns ${listed(gained)} to ${consumerOf(memberId)}`],
@@ -46,7 +50,8 @@ export function consumerNews(before: Seen, { own, connection, settings }: Seen, 
   const [call] = before.connection.calls
   const isAnswered = action === "ReceiveGroupAnswer" && !sameData(before.connection.calls, connection.calls)
   const { error = "NONE", offsets } = isAnswered && typeof call?.response === "object" ? call.response : {}
-  const [gained, gone] = [without(own.owned, before.own.owned), without(before.own.owned, own.owned)]
+  const gained = without(own.owned, before.own.owned)
+  const gone = without(before.own.owned, own.owned)
   const started = without(partitionsIn(own.positions), partitionsIn(before.own.positions))
   const sent =
     action === "SendGroupHeartbeat" &&

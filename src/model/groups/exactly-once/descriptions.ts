@@ -31,7 +31,8 @@ const withoutRoutine = (story: StoryPart<ExactlyOnce>): StoryPart<ExactlyOnce> =
 
 /** What a trace shows of the application, its group and its transactions. */
 export const exactlyOnceStory = (world: ExactlyOnceWorld): Story<ExactlyOnce> => {
-  const [group, transactions] = [groupStory(world, "group"), oneLogStory(world.transactions)]
+  const group = groupStory(world, "group")
+  const transactions = oneLogStory(world.transactions)
   // Both have a column `group`. The state of the group says more than its log.
   return combined<ExactlyOnce>(applicationStory(world), withoutRoutine(group), withoutRoutine(transactions), {
     summary: group.summary,

@@ -48,7 +48,8 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
       return canAnswer(rules, state.metadataLog, registering)
     },
     effect(draft, { broker }) {
-      const [process, follower] = [draft.brokers[broker], draft.followers[broker]]
+      const process = draft.brokers[broker]
+      const follower = draft.followers[broker]
       if (!process || !follower) return
       process.brokerEpoch = follower.registering
       follower.registering = null

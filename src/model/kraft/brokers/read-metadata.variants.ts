@@ -27,7 +27,8 @@ export function deletedButListed(
 ): PartitionsKnown {
   const position = state.followers[broker]?.position ?? null
   if (position === null || !canListDeleted(behaviour)) return {}
-  const [start, end] = [versionAt(state.metadataLog, position), versionAt(state.metadataLog, offset)]
+  const start = versionAt(state.metadataLog, position)
+  const end = versionAt(state.metadataLog, offset)
   const unread = state.metadataLog.versions.filter((one) => one.offset > position && one.offset <= offset)
   const seen = [
     state.metadata[broker]?.partitions ?? {},
@@ -68,7 +69,8 @@ export function withRevivedTopics(
   const unread = metadataLog.versions.filter((one) => one.offset > position && one.offset <= offset)
   const isRevived = (topic: TopicName): boolean =>
     unread.some((version, index) => {
-      const [was, is] = [unread[index - 1]?.metadata.topics[topic], version.metadata.topics[topic]]
+      const was = unread[index - 1]?.metadata.topics[topic]
+      const is = version.metadata.topics[topic]
       const isSame = was !== undefined && was.topicId === is?.topicId && was.topicId !== topics[topic]?.topicId
       return isSame && was.minInsyncReplicas !== is.minInsyncReplicas
     })

@@ -9,7 +9,8 @@ type Ends = KraftBehaviour["reassignmentEnds"]
 export function completed(assignment: Assignment, ends: Ends = "isrKept"): Assignment {
   const { replicas, adding, removing, isr } = assignment
   const stays = (broker: BrokerId): boolean => !removing.includes(broker)
-  const [left, leftInSync] = [replicas.filter(stays), isr.filter(stays)]
+  const left = replicas.filter(stays)
+  const leftInSync = isr.filter(stays)
   const isRunning = adding.length > 0 || removing.length > 0
   const isDone =
     isRunning && leftInSync.length > 0 && needed[ends](assignment, left).every((one) => leftInSync.includes(one))

@@ -20,11 +20,13 @@ export function hasLostMetadata(before: KraftCluster, after: KraftCluster): bool
 
 /** What the controller has decided about brokers. */
 export function logNews(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
-  const [old, now] = [newestVersion(before), newestVersion(after)]
+  const old = newestVersion(before)
+  const now = newestVersion(after)
   if (hasLostMetadata(before, after))
     return [{ who: "the new controller", does: `lacks the metadata at offset ${old.offset}`, isTurn: true }]
   return brokerIds(after).flatMap((id) => {
-    const [was, is] = [old.metadata.brokers[id], now.metadata.brokers[id]]
+    const was = old.metadata.brokers[id]
+    const is = now.metadata.brokers[id]
     const isOut = is?.isFenced && was?.isFenced === false
     const news = [
       ...registrationNews(was, is),

@@ -13,7 +13,8 @@ export function unreadMetadata(state: KraftCluster, where: Where): readonly Mess
   const { versions } = state.metadataLog
   return partitionsTold(state, where).flatMap((partition) =>
     versions.slice(1).flatMap(({ offset, metadata }, index) => {
-      const [was, is] = [versions[index]?.metadata.partitions[partition], metadata.partitions[partition]]
+      const was = versions[index]?.metadata.partitions[partition]
+      const is = metadata.partitions[partition]
       if (was?.leaderEpoch === is?.leaderEpoch) return []
       const content = is ? leaderText(is.leader, is.leaderEpoch) : `${partition} is deleted`
       return ((is ?? was)?.replicas ?? [])

@@ -104,7 +104,8 @@ function newsOf(before: KraftCluster, after: KraftCluster, id: VoterId, is: Vote
   const hasVoted =
     is.votedFor !== null && is.votedFor !== id && (was.votedFor !== is.votedFor || was.epoch !== is.epoch)
   const change = hasVoted ? `votes for ${called(is.votedFor)} in epoch ${is.epoch}` : changes[is.role](is)
-  const [had, has] = [lastOf(before, id).offset, lastOf(after, id).offset]
+  const had = lastOf(before, id).offset
+  const has = lastOf(after, id).offset
   const arrow = { from: called(is.leader), to: who, says: "metadata" }
   return those<Happening>(
     [isNew || hasVoted, { who, does: change, ...(is.role === "leader" && { isTurn: true }) }],
@@ -119,7 +120,8 @@ function logNews(before: KraftCluster, after: KraftCluster): readonly Happening[
   const { voter: leader, isActive } = after.controller
   if (leader == null) return []
   const who = called(leader)
-  const [had, has] = [lastOf(before, leader).offset, lastOf(after, leader).offset]
+  const had = lastOf(before, leader).offset
+  const has = lastOf(after, leader).offset
   const voters = votersOf(after, leader).join()
   const what = voters === votersOf(before, leader).join() ? `offset ${has}` : `the voters ${voters} at offset ${has}`
   const { committed } = after.metadataLog

@@ -53,7 +53,8 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
     cites: ["kraft.leader-announcement", "kraft.static-voters"],
     choices: pairs,
     guard(state, { from, to }) {
-      const [leader, other] = [voterIn(state, from), voterIn(state, to)]
+      const leader = voterIn(state, from)
+      const other = voterIn(state, to)
       if (leader.role !== "leader" || !leader.isUp || !other.isUp || other.role === "leader") return false
       if (!carries(state.links, controllerName(from), controllerName(to))) return false
       // A controller that the leader does not list finds it by a request of its own.
@@ -62,7 +63,8 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
       return other.epoch < leader.epoch || (other.role !== "follower" && other.role !== "resigned")
     },
     effect(draft, { from, to }) {
-      const [leader, other] = [voterIn(draft, from), voterIn(draft, to)]
+      const leader = voterIn(draft, from)
+      const other = voterIn(draft, to)
       if (other.epoch > leader.epoch) enterEpoch(draft, from, other.epoch)
       else follow(draft, to, from, leader.epoch)
     },

@@ -130,7 +130,8 @@ function missingFrom(state: Quorum, id: VoterId, leader: VoterId): readonly Vers
 
 /** A follower cuts its log where it differs. If nothing is left, it loads a snapshot (KafkaRaftClient.handleFetchResponse). */
 function inCommon(state: Quorum, id: VoterId, leader: VoterId): readonly Version[] {
-  const [mine, all] = [logOf(state, id), logOf(state, leader)]
+  const mine = logOf(state, id)
+  const all = logOf(state, leader)
   const at = mine.findLastIndex((version) => all.some((other) => isSameVersion(version, other)))
   if (at !== -1) return mine.slice(0, at + 1)
   return all.filter(({ offset }, index) => index === 0 || offset <= state.metadataLog.committed)

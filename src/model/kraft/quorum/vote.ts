@@ -135,7 +135,8 @@ export function hasLost(kraft: Kraft, state: Quorum, id: VoterId): boolean {
 
 /** Whether a request changes its receiver, which matters even if the response is lost. */
 export function changesByVote(kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): boolean {
-  const [asking, asked] = [voterIn(state, from), voterIn(state, to)]
+  const asking = voterIn(state, from)
+  const asked = voterIn(state, to)
   if (asked.epoch !== asking.epoch) return asked.epoch < asking.epoch
   const isVote = asking.role === "candidate" && asked.votedFor === null
   return isVote && grants(kraft, state, to, from, false)

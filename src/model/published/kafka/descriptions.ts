@@ -59,7 +59,8 @@ const quietSteps: Deeds = {
 }
 
 function happenings(before: PublishedState, after: PublishedState, step: Step): readonly Happening[] {
-  const [was, is] = [before.quorum, after.quorum]
+  const was = before.quorum
+  const is = after.quorum
   const isElected = is.leader !== null && is.leaderEpoch !== was.leaderEpoch && is.leader !== was.leader
   return [
     ...(isElected ? [{ who: `replica ${is.leader}`, does: `is elected leader of epoch ${is.leaderEpoch}` }] : []),
@@ -78,7 +79,8 @@ function happenings(before: PublishedState, after: PublishedState, step: Step): 
 function fetchIn({ action, choice }: Step): readonly Happening[] {
   const { leader, follower } = choice as { readonly leader?: BrokerId; readonly follower?: BrokerId }
   if (leader === undefined || follower === undefined || !/Fetch|Follower/.test(action)) return []
-  const [from, to] = [`replica ${leader}`, `replica ${follower}`]
+  const from = `replica ${leader}`
+  const to = `replica ${follower}`
   const says = action === "FollowerTruncate" ? "end of log" : "record"
   return [{ who: to, does: `fetches from ${from}`, isMinor: true, arrow: { from, to, says } }]
 }

@@ -69,7 +69,8 @@ export const followerFetch = ({ pairs }: Choices, { name, cites, mayFetch }: Fet
     guard: (state, pair) =>
       mayFetch(state, pair) && logEnd(replicaIn(state, pair.follower)) < logEnd(replicaIn(state, pair.leader)),
     effect(draft, pair) {
-      const [leader, follower] = [replicaIn(draft, pair.leader), replicaIn(draft, pair.follower)]
+      const leader = replicaIn(draft, pair.leader)
+      const follower = replicaIn(draft, pair.follower)
       const record = leader.log[logEnd(follower)]
       if (!record) return
       follower.log.push({ id: record.id, epoch: record.epoch })

@@ -49,7 +49,8 @@ const followerTruncate = ({ pairs }: Choices): Action<PublishedState> =>
   })
 
 function hasDiverged(state: PublishedState, pair: Pair): boolean {
-  const [{ log: leaderLog }, { log }] = [replicaIn(state, pair.leader), replicaIn(state, pair.follower)]
+  const { log: leaderLog } = replicaIn(state, pair.leader)
+  const { log } = replicaIn(state, pair.follower)
   if (log.length > leaderLog.length) return true
   const last = log.length - 1
   return last >= 0 && leaderLog[last]?.epoch !== log[last]?.epoch
@@ -59,6 +60,7 @@ function hasDiverged(state: PublishedState, pair: Pair): boolean {
 function isCaughtUpInEpoch(state: PublishedState, pair: Pair, end: number): boolean {
   if (!presumesLeadership(state, pair.leader) || !isFollowing(state, pair)) return false
   if (end === 0) return true
-  const [ours, theirs] = [replicaIn(state, pair.leader).log[end - 1], replicaIn(state, pair.follower).log[end - 1]]
+  const ours = replicaIn(state, pair.leader).log[end - 1]
+  const theirs = replicaIn(state, pair.follower).log[end - 1]
   return ours !== undefined && ours.epoch === theirs?.epoch
 }

@@ -110,7 +110,8 @@ const controller = "controller"
 /** Of a step in which a broker or the controller receives something: what it is. */
 function receiptOf({ action, choice }: Step): readonly Happening[] {
   const { broker, other } = choice as OfTwo
-  const [who, sender] = [nameOf(broker), nameOf(other)]
+  const who = nameOf(broker)
+  const sender = nameOf(other)
   const toController = (does: string, says: string): Happening => ({
     who: "the controller",
     does,

@@ -62,7 +62,8 @@ function receipt(action: string, to: string, from: string): Happening {
 }
 
 function serverNews(was: KraftServer, is: KraftServer): readonly string[] {
-  const [old, now] = [recordsOf(was), recordsOf(is)]
+  const old = recordsOf(was)
+  const now = recordsOf(is)
   const come = now.slice(old.length).join(" ")
   const gone = old.slice(now.length).join(" ")
   return [

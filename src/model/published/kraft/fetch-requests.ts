@@ -21,7 +21,8 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
     effect(draft, id) {
       const follower = serverIn(draft, id)
       const { epoch: mlastFetchedEpoch, offset: mfetchOffset } = endOf(follower.log as readonly Entry[])
-      const [mepoch, mdest] = [follower.currentEpoch, follower.leader as number]
+      const mepoch = follower.currentEpoch
+      const mdest = follower.leader as number
       const request = { mtype: "FetchRequest", mepoch, mfetchOffset, mlastFetchedEpoch, msource: id, mdest } as const
       follower.pendingFetch = request
       send(draft, request)

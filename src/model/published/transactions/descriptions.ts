@@ -39,7 +39,8 @@ const deeds: Deeds = {
 function happenings(before: TxnState, after: TxnState, step: Step): readonly Happening[] {
   const [, api, kind] = /^Receive(\w+)(Request|Response)$/.exec(step.action) ?? []
   const { client, broker } = step.choice as Ends
-  const [from, to] = [`client ${client}`, `broker ${broker}`]
+  const from = `client ${client}`
+  const to = `broker ${broker}`
   const changeIn = (state: TxnState): string => brokerIn(state, broker).transition?.state ?? "a change"
   if (step.action === "CommitTxnLogAppend") return [{ who: to, does: `commits ${changeIn(before)}` }]
   if (api === undefined) return deedIn(deeds, step)

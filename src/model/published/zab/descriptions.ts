@@ -66,7 +66,8 @@ function deliveryOf({ action, choice }: Step): readonly Happening[] {
 function serverNews(was: ZabServer, is: ZabServer): readonly string[] {
   if (was === is) return []
   const textsOf = ({ history }: ZabServer): readonly string[] => history.map(({ zxid }) => zxidText(zxid))
-  const [old, now] = [textsOf(was), textsOf(is)]
+  const old = textsOf(was)
+  const now = textsOf(is)
   const come = now.filter((zxid) => !old.includes(zxid)).join(" ")
   const gone = old.filter((zxid) => !now.includes(zxid)).join(" ")
   const isCommitted = is.lastCommitted.index > was.lastCommitted.index

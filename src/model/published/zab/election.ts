@@ -39,7 +39,8 @@ export function electionActions(config: ZabConfig): readonly Action<ZabState>[] 
       return follower.state === "FOLLOWING" && follower.connectInfo === null && !leader.learners.includes(other)
     },
     effect(draft, { server, other }) {
-      const [leader, follower] = [serverIn(draft, server), serverIn(draft, other)]
+      const leader = serverIn(draft, server)
+      const follower = serverIn(draft, other)
       leader.learners = [...leader.learners, other].sort((a, b) => a - b)
       follower.connectInfo = server
       send(draft, other, server, { mtype: "CEPOCH", mepoch: follower.acceptedEpoch })

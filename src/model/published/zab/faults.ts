@@ -14,7 +14,8 @@ export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
     cites: ["published.zab-timeout", "published.zab-leader-shutdown", "published.zab-quorum"],
     guard(state, { server, other }) {
       if (!isWithin(state, "nTimeout", config.maxTimeouts)) return false
-      const [leader, follower] = [serverIn(state, server), serverIn(state, other)]
+      const leader = serverIn(state, server)
+      const follower = serverIn(state, other)
       return (
         leader.state === "LEADING" &&
         follower.state === "FOLLOWING" &&

@@ -8,7 +8,9 @@ const request = (protocol: Protocol, result: Result, producerEpoch: number, prod
   ({ kind: "EndTxn", producer: 1, id: "app", protocol, result, identity: { producerId, producerEpoch } }) as const
 const end = (context: Context, ...asked: Parameters<typeof request>) => decisionText(endTxn(context, request(...asked)))
 
-const [fenced, invalid, again] = ["PRODUCER_FENCED", "INVALID_TXN_STATE", "CONCURRENT_TRANSACTIONS"]
+const fenced = "PRODUCER_FENCED"
+const invalid = "INVALID_TXN_STATE"
+const again = "CONCURRENT_TRANSACTIONS"
 
 describe("EndTxn for an id in epoch 5", () => {
   // A prepared id has a pending change, so Kafka never reaches its own cases for the two Prepare states.

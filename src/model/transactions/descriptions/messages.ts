@@ -22,7 +22,8 @@ export const lateMessages = (transactions: Transactions, state: View): readonly 
     const call = state.calls[name]
     if (!isOnItsWay(call)) return []
     const { request } = call
-    const [from, to] = [senderOf(request), receiverOf(request)]
+    const from = senderOf(request)
+    const to = receiverOf(request)
     return [{ from, to, name: `${requestName(request)} request`, content: requestContent(transactions, request) }]
   })
 
@@ -38,7 +39,8 @@ export function arrowOf({ action, choice, call, name, broker, before }: Scene): 
   }
   if (call === null) return undefined
   const { request, atLeader } = call
-  const [sender, receiver] = [senderOf(request), receiverOf(request)]
+  const sender = senderOf(request)
+  const receiver = receiverOf(request)
   if (action === "AcknowledgeAppend") return { from: lane(broker, receiver), to: sender, says: "response" }
   if (choice.broker === undefined) return undefined
   if (atLeader)
@@ -49,7 +51,8 @@ export function arrowOf({ action, choice, call, name, broker, before }: Scene): 
 /** The response to a request that needs no write, and so is answered in the step in which it arrives. */
 export function answerNews(scene: Scene): readonly Happening[] {
   const { after, name, choice } = scene
-  const [arrow, now] = [arrowOf(scene), after.calls[name]]
+  const arrow = arrowOf(scene)
+  const now = after.calls[name]
   const isAnswered = !now || isOnItsWay(now) || now.atLeader?.stage === "verified"
   if (!arrow || !scene.call || choice.broker === undefined || isLateCall(name) || !isAnswered) return []
   const { from, to } = arrow

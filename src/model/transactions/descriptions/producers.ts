@@ -49,7 +49,8 @@ const calls = ({ before, after }: Scene, producer: ProducerNumber): readonly str
   })
 
 function raises({ before, after }: Scene, producer: ProducerNumber): readonly string[] {
-  const [old, now] = [before.producers[producer], after.producers[producer]]
+  const old = before.producers[producer]
+  const now = after.producers[producer]
   return those([
     now?.status === "initialising" && old?.status !== now.status && now.identity,
     "requests its next epoch",

@@ -81,7 +81,8 @@ function lostDecision({ transactions, state, writes, states }: Evidence): readon
   const partitions = (isEnded: boolean): readonly string[] => [
     ...new Set(own.filter(({ marker }) => (marker?.result === result) === isEnded).map(({ partition }) => partition)),
   ]
-  const [gets, lacks] = [partitions(result === "commit"), partitions(result !== "commit")]
+  const gets = partitions(result === "commit")
+  const lacks = partitions(result !== "commit")
   const last = states.findLast((one) => one.producerId === found.written.producerId && one.partitions.length > 0)
   const isReversed = last !== undefined && (preparedResult(last) ?? result) !== result
   return those(

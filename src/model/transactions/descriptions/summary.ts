@@ -52,7 +52,8 @@ function coordinatorText(transactions: Transactions, log: LeaderLog | undefined)
 
 function logText(log: LeaderLog | undefined): string {
   if (log === undefined) return "no leader"
-  const [all, above] = [contentsOf(log).map(entryText), contentsOf(log, log.highWatermark).map(entryText)]
+  const all = contentsOf(log).map(entryText)
+  const above = contentsOf(log, log.highWatermark).map(entryText)
   return [...all.slice(0, all.length - above.length), ...(above.length > 0 ? [`(${above.join(" ")})`] : [])].join(" ")
 }
 

@@ -66,7 +66,8 @@ function coordinatorNews(scene: Scene): readonly string[] {
 }
 
 function ownDeeds({ transactions, before, after, action, broker }: Scene, member: number): readonly string[] {
-  const [old, now] = [before.members[member], after.members[member]]
+  const old = before.members[member]
+  const now = after.members[member]
   const stored = committedOffset(transactions.logs.leader(before, broker, offsetsLog)?.entries ?? [])
   const from = broker === 0 ? "" : ` from broker ${broker}`
   return those(
@@ -88,7 +89,8 @@ function ownDeeds({ transactions, before, after, action, broker }: Scene, member
 }
 
 function answers({ before, after, action, call, name }: Scene, member: number): readonly string[] {
-  const [old, now] = [before.members[member], after.members[member]]
+  const old = before.members[member]
+  const now = after.members[member]
   const request = call?.request
   const isAnswered =
     request?.kind === "OffsetCommit" && request.producer === member && !isLateCall(name) && !after.calls[name]

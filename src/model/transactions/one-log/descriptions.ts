@@ -13,7 +13,8 @@ export const oneLogStory = (transactions: Transactions): Story<OneLogCluster> =>
 /** An entry is "replicated" here, because "committed" also says how a transaction ends. */
 function logNews(before: OneLogCluster, after: OneLogCluster, { action, choice }: Step): readonly Happening[] {
   const { partition = transactionLog } = choice as { readonly partition?: string }
-  const [old, now] = [before.logs[partition], after.logs[partition]]
+  const old = before.logs[partition]
+  const now = after.logs[partition]
   const who = partition === transactionLog ? "the coordinator" : leaderName(0, partition)
   const above = contentsOf(old, old?.highWatermark).map(entryName)
   if (action === "CommitStateRecord" || action === "CommitEntry")

@@ -48,7 +48,8 @@ export function updateTopics(
   if (!checksVersionOfTopic(kafka.behaviour)) keepAssignments(before, stored)
   controller.topics = stored
   return Object.keys(controller.deletions).filter((topic) => {
-    const [known, now] = [before[topic], stored[topic]]
+    const known = before[topic]
+    const now = stored[topic]
     if (!known || known.topicId !== now?.topicId || now.assignment.length <= known.assignment.length) return false
     stored[topic] = { ...known, version: now.version }
     return true

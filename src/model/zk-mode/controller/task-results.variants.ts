@@ -11,7 +11,8 @@ import { isElection } from "./transitions.ts"
  * leave nothing.
  */
 export function keepUnsentRequests({ behaviour }: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
-  const [controller, broker] = [draft.controllers[me], draft.brokers[me]]
+  const controller = draft.controllers[me]
+  const broker = draft.brokers[me]
   if (behaviour.unsentRequests === "cleared" || !broker || controller?.task?.kind !== "writing") return
   if (!controller.task.transitions.some((transition) => isElection(controller, transition)))
     broker.hasUnsentRequests = true

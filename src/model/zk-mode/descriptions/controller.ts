@@ -24,7 +24,8 @@ export const controllerNews = (before: ClusterState, after: ClusterState, { acti
   ...nodeNews(before, after, /^(Expire|FailToRenewSession|FailToResign)/.test(action)),
   ...droppedIds(before, after),
   ...brokerIds(after).flatMap((id) => {
-    const [was, is] = [before.controllers[id], after.controllers[id]]
+    const was = before.controllers[id]
+    const is = after.controllers[id]
     if (was === is || !isUp(after, id)) return []
     if (!was) return those([is, { who: `broker ${id}`, does: takesOffice }])
     return (is ? [...ownNews(was, is), ...overlooked(was, is, after, id)] : [resignation(after, id)]).map((does) => ({
@@ -36,7 +37,8 @@ export const controllerNews = (before: ClusterState, after: ClusterState, { acti
 
 /** That a session is lost says already that its registration is gone. */
 function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean): readonly Happening[] {
-  const [old, now] = [metadataInZooKeeper(before), metadataInZooKeeper(after)]
+  const old = metadataInZooKeeper(before)
+  const now = metadataInZooKeeper(after)
   const registrations = brokerIds(after)
     .filter((id) => old.brokers[id] !== now.brokers[id])
     .flatMap((id): Happening[] => {
@@ -50,7 +52,8 @@ function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean):
         { who, does: "loses the registration of its earlier session", implies: [`${who} loses its session`] },
       ])
     })
-  const [was, is] = [old.controller, now.controller]
+  const was = old.controller
+  const is = now.controller
   if (was?.since === is?.since) return registrations
   if (is == null)
     return [

@@ -43,7 +43,8 @@ export function stuckController(state: ClusterState, where: Where): readonly str
 
 function brokerTroubles(state: ClusterState, { brokers, controller }: StoredMetadata, id: BrokerId): readonly string[] {
   const { isBarred, hasResigned } = state.brokers[id] ?? {}
-  const [isElected, acts] = [controller?.broker === id, state.controllers[id] != null]
+  const isElected = controller?.broker === id
+  const acts = state.controllers[id] != null
   return those(
     [state.zkClients[brokerProcess(id)]?.phase !== "connected", "has no connection to ZooKeeper"],
     [!(id in brokers), "has a session, but does not try to register again"],
@@ -75,8 +76,10 @@ function brokerBeliefs(
 }
 
 function topicBeliefs(controller: Controller, metadata: StoredMetadata, where: Where): readonly string[] {
-  const [topic, partition] = [String(where.topic ?? topicOf(String(where.partition))), String(where.partition)]
-  const [stored, known] = [storedIn(metadata, partition), controller.states[partition]]
+  const topic = String(where.topic ?? topicOf(String(where.partition)))
+  const partition = String(where.partition)
+  const stored = storedIn(metadata, partition)
+  const known = controller.states[partition]
   const waitsFor = controller.deletions[topic]
   const isOutdated =
     stored && known && (known.leaderEpoch !== stored.leaderEpoch || known.isr.join() !== stored.isr.join())

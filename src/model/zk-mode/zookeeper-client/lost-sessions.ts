@@ -37,7 +37,8 @@ const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
 
 /** The controller resigns and keeps its session, so that its node stays. It finds the node and does not stand for election. */
 function resignInSession(kafka: ZkKafka, draft: Draft<ClusterState>, id: BrokerId): void {
-  const [broker, session] = [draft.brokers[id], draft.zkClients[brokerProcess(id)]?.session]
+  const broker = draft.brokers[id]
+  const session = draft.zkClients[brokerProcess(id)]?.session
   if (broker && session) broker.resignedIn = session
   resign(kafka, draft, id)
 }

@@ -6,7 +6,8 @@ import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
 
 /** What a server wrote to its log, and what it lost from it. */
 export function logNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is] = [before.servers[id], after.servers[id]]
+  const was = before.servers[id]
+  const is = after.servers[id]
   if (was === undefined || is === undefined) return []
   const isAtomic = after.peers[id] === undefined
   if (isAtomic && is.role === "leading") return []
@@ -32,7 +33,10 @@ function previous(state: ZooKeeperState, zxid: Zxid): readonly Zxid[] {
 
 /** The snapshots that a server began, wrote or lost. */
 export function snapshotNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is, peerWas, peer] = [before.servers[id], after.servers[id], before.peers[id], after.peers[id]]
+  const was = before.servers[id]
+  const is = after.servers[id]
+  const peerWas = before.peers[id]
+  const peer = after.peers[id]
   if (was === undefined || is === undefined || peer === undefined) return []
   const upTo = `up to ${zxidText(is.snapshotZxid)}`
   const { serialisation, newerSnapshot, withoutSnapshot } = peer
@@ -53,7 +57,9 @@ export function snapshotNews({ before, after }: Scene, id: number): readonly str
 
 /** The epochs that a server accepted or made its current one, and what its disk still lacks then. */
 export function epochNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is, peer] = [before.servers[id], after.servers[id], after.peers[id]]
+  const was = before.servers[id]
+  const is = after.servers[id]
+  const peer = after.peers[id]
   if (was === undefined || is === undefined) return []
   const { acceptedEpoch, currentEpoch } = is
   if (!was.up && is.up) {
@@ -80,7 +86,8 @@ const isProposed = (before: ZooKeeperState, after: ZooKeeperState, id: number): 
 
 /** The transactions of earlier epochs that a server has received and that are not on its disk. */
 function unlogged({ servers, peers }: ZooKeeperState, id: number): readonly Zxid[] {
-  const [server, peer] = [servers[id], peers[id]]
+  const server = servers[id]
+  const peer = peers[id]
   if (server === undefined || peer === undefined) return []
   const { synchronisation, logQueue, committedLog } = peer
   const known = zxidsOf([...committedLog, ...logQueue, ...(synchronisation?.notLogged ?? [])])

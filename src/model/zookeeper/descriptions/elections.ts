@@ -13,7 +13,8 @@ import { rankText, type Scene, serverIds, serversText, voteText, when, zxidText 
 /** What a server became in its ensemble, and why. */
 export function roleNews(scene: Scene, id: number): readonly string[] {
   const { before, after, called } = scene
-  const [was, is] = [roleText(before, id), roleText(after, id)]
+  const was = roleText(before, id)
+  const is = roleText(after, id)
   if (was === is || was === "down" || is === "down") return []
   if (is === "leads") return [electedText(scene, id)]
   if (is === "hangs") return ["hangs"]
@@ -47,7 +48,8 @@ export const leaderOf = ({ peers, servers }: ZooKeeperState, id: number): number
 /** An election in one step names its voters, whose votes are compared. Otherwise the server has counted votes itself. */
 function electedText({ before, after, step, called }: Scene, id: number): string {
   const { voters, from } = step.choice as { readonly voters?: readonly number[]; readonly from?: number }
-  const [counted, result] = [before.peers[id]?.election, after.peers[id]?.election]
+  const counted = before.peers[id]?.election
+  const result = after.peers[id]?.election
   if (voters === undefined && counted !== undefined) {
     const [last] =
       from === undefined ? [] : (before.electionChannels[linkName(serverProcess(from), serverProcess(id))] ?? [])
@@ -81,7 +83,8 @@ function votesText(votes: Votes, leader: number, called: string): string {
 
 /** What a looking server votes for, and whether it treats the votes as enough. */
 export function voteNews({ before, after, called }: Scene, id: number): readonly string[] {
-  const [was, is] = [before.peers[id]?.election, after.peers[id]?.election]
+  const was = before.peers[id]?.election
+  const is = after.peers[id]?.election
   if (was === undefined || is?.vote == null || roleText(after, id) !== "looks") return []
   const { vote, round, isDecided } = is
   const isNew = was.round !== round || !sameData(was.vote, vote)
@@ -100,7 +103,8 @@ export const candidateText = (vote: Vote, id: number, called: string): string =>
 
 /** Whether a server has begun to serve clients, and how far it has applied the transactions then. */
 export function servingNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is] = [before.servers[id], after.servers[id]]
+  const was = before.servers[id]
+  const is = after.servers[id]
   if (after.peers[id] === undefined || was?.role !== "looking" || is === undefined || is.role === "looking") return []
   const isBehind = after.history.zkCommitted.some((zxid) => zxid > is.lastProcessed)
   return [`begins to serve ${isBehind ? "while it is only at" : "at"} ${zxidText(is.lastProcessed)}`]

@@ -8,7 +8,8 @@ import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
 
 /** What became of the transactions that a server has received and not logged. */
 export function queueNews({ before, after }: Scene, id: number): readonly string[] {
-  const [server, kept] = [after.servers[id], waitingIn(after.peers[id])]
+  const server = after.servers[id]
+  const kept = waitingIn(after.peers[id])
   if (server === undefined) return []
   const isKept = (zxid: Zxid): boolean => kept.includes(zxid) || holds(server, zxid) || zxid <= server.lastProcessed
   const lost = waitingIn(before.peers[id]).filter((zxid) => !isKept(zxid))
@@ -24,7 +25,9 @@ export function queueNews({ before, after }: Scene, id: number): readonly string
 
 /** What a server applied to its tree. With `grain: atomic`, a leader applies a transaction when it writes it. */
 export function treeNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is, peer] = [before.servers[id], after.servers[id], after.peers[id]]
+  const was = before.servers[id]
+  const is = after.servers[id]
+  const peer = after.peers[id]
   if (was?.up === false && is?.up && peer !== undefined) return loadingNews(is, peer)
   if (!was?.up || !is?.up || (peer === undefined && is.role === "leading")) return []
   const last = zxidText(is.lastProcessed)

@@ -45,7 +45,8 @@ export function receipt(scene: Scene): readonly Happening[] {
   const arrival = arrivalIn(scene)
   if (arrival === undefined) return []
   const { link, what, isRoutine, isFromLeader } = arrival
-  const [from, to] = [nameOf(ends(link).from, scene.called), nameOf(ends(link).to, scene.called)]
+  const from = nameOf(ends(link).from, scene.called)
+  const to = nameOf(ends(link).to, scene.called)
   const arrow = { from, to, says: what.name }
   const sender = isFromLeader ? "" : ` from ${from}`
   return [{ who: to, does: `receives ${wordingText(what)}${sender}`, arrow, ...(isRoutine && { isMinor: true }) }]

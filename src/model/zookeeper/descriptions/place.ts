@@ -24,7 +24,8 @@ type Sentence = (place: Place) => string
 /** Where a property of ZooKeeper is violated, as a sentence. Undefined for other properties. */
 export function placeText(state: ZooKeeperState, where: Where, property: string, called: string): string | undefined {
   const sentence = byProperty[property] ?? (mixed.includes(property) ? byWhat[String(where.what)] : undefined)
-  const [server, client] = [`${called} ${where.server ?? where.leader}`, processText(String(where.client))]
+  const server = `${called} ${where.server ?? where.leader}`
+  const client = processText(String(where.client))
   return sentence && asSentence(sentence({ state, where, called, server, client, zxid: zxidIn(where.zxid) }))
 }
 

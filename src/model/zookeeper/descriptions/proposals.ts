@@ -9,7 +9,8 @@ import { type Scene, when, zxidText } from "./words.ts"
 
 /** The transactions that a leader proposed, and the proposed changes that it forgot. */
 export function proposalNews({ before, after }: Scene, id: number): readonly string[] {
-  const [was, is] = [before.peers[id], after.peers[id]]
+  const was = before.peers[id]
+  const is = after.peers[id]
   if (was === undefined || is === undefined) return writeNews(before.servers[id], after.servers[id])
   const proposed = is.outstanding.filter(({ txn }) => txn.zxid > was.lastProposed)
   const forgotten = is.forgotten.filter((path) => !was.forgotten.includes(path))
@@ -24,7 +25,8 @@ export function proposalNews({ before, after }: Scene, id: number): readonly str
 /** With `grain: atomic` a transaction may be in all snapshots at once, so only the leader's tree shows what it does. */
 function writeNews(was: Server | undefined, is: Server | undefined): readonly string[] {
   if (was?.role !== "leading" || is === undefined || lastLogged(is) <= lastLogged(was)) return []
-  const [old, now] = [was.tree, is.tree]
+  const old = was.tree
+  const now = is.tree
   const changes = Object.keys({ ...old.nodes, ...now.nodes })
     .filter((path) => !sameData(old.nodes[path], now.nodes[path]))
     .map((path) => [path, now.nodes[path] ?? null])

@@ -7,7 +7,8 @@ import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
 /** The last transaction of a learner, from which its leader works out what to send, and what is missing in that. */
 export function planNews({ before, after, step, called }: Scene, id: number): readonly string[] {
   const { leader, learner } = step.choice as { readonly leader: number; readonly learner: number }
-  const [server, peer] = [before.servers[id], before.peers[id]]
+  const server = before.servers[id]
+  const peer = before.peers[id]
   if (step.action !== "SynchroniseLearner" || leader !== id || !server || !peer) return []
   const last = peer.learners[learner]?.lastZxid ?? 0
   const isForeign =

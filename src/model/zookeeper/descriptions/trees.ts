@@ -5,8 +5,10 @@ import { zxidText } from "./words.ts"
 
 /** The first way in which a tree differs from another: `/nodes with pzxid 1:3 instead of 1:4`. */
 export function differenceText(tree: Tree, other: Tree): string | undefined {
-  const [names, others] = [namesIn(tree), namesIn(other)]
-  const [extra, missing] = [names.find((name) => !others.includes(name)), others.find((name) => !names.includes(name))]
+  const names = namesIn(tree)
+  const others = namesIn(other)
+  const extra = names.find((name) => !others.includes(name))
+  const missing = others.find((name) => !names.includes(name))
   if (extra !== undefined) return `an extra ${extra}`
   if (missing !== undefined) return `no ${missing}`
   for (const [path, node] of Object.entries(tree.nodes)) {

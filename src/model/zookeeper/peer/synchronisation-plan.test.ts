@@ -9,8 +9,12 @@ const behaviour = { ...soundBehaviour, grain: "server" } as const
 
 const txn = (of: Zxid): Txn => ({ zxid: of, changes: {}, session: null })
 
-const [a1, a2, a3] = [zxid(1, 1), zxid(1, 2), zxid(1, 3)]
-const [b0, b1, b2] = [zxid(2, 0), zxid(2, 1), zxid(2, 2)]
+const a1 = zxid(1, 1)
+const a2 = zxid(1, 2)
+const a3 = zxid(1, 3)
+const b0 = zxid(2, 0)
+const b1 = zxid(2, 1)
+const b2 = zxid(2, 2)
 
 /** A leader with this log, of which it remembers some, has applied it up to one, and has a snapshot of what came before. */
 const leader = (log: readonly Zxid[], memoizeTwo: readonly Zxid[], applied: Zxid, snapshotZxid = 0): LeaderHistory => ({

@@ -29,7 +29,8 @@ export function renewVoteConnections(draft: ZooKeeperDraft, id: number): void {
  */
 function isNeverCalledBack({ peers }: ZooKeeperView, { behaviour }: Ensemble, a: number, b: number): boolean {
   if (behaviour.electionConnections !== "toWildcard") return false
-  const [smaller, larger] = [peers[Math.min(a, b)], peers[Math.max(a, b)]]
+  const smaller = peers[Math.min(a, b)]
+  const larger = peers[Math.max(a, b)]
   return smaller?.state === "looking" && smaller.election.round === 1 && larger?.state !== "looking"
 }
 

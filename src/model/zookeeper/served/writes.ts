@@ -97,7 +97,8 @@ function changeOf(tree: Tree, write: OpenWrite, { session, zxid, time }: Header)
 
 /** `prepare` searches the whole tree for the children of a node to delete. For a leaf, it needs only the leaf and its parent. */
 function partFor({ op, path }: OpenWrite, tree: Tree): Tree {
-  const [node, parent] = [tree.nodes[path], tree.nodes[parentOf(path)]]
+  const node = tree.nodes[path]
+  const parent = tree.nodes[parentOf(path)]
   const isLeaf = op === "delete" && node && parent && contentOf(node).numChildren === 0
   return isLeaf ? { ...tree, nodes: { [path]: node, [parentOf(path)]: parent } } : tree
 }

@@ -23,7 +23,8 @@ const seeks = sets("assign", { "seek-to-beginning?": true })
 const polls = (...offsets: number[]) => operation(1, [poll(...offsets)])
 const sent = [0, 2, 4].flatMap((offset) => operation(0, [send(1, offset, offset + 10)]))
 const read = [...sent, ...operation(2, [poll(0, 2, 4)])]
-const [fail, info] = [{ type: "fail" }, { type: "info" }]
+const fail = { type: "fail" }
+const info = { type: "info" }
 const other = (offset: number, value: number): Part => ["poll", { 2: [[offset, value]] }]
 const interleaved = (a: readonly [object, object], b: readonly [object, object]) => [a[0], b[0], a[1], b[1]]
 

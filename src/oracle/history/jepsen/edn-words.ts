@@ -1,6 +1,8 @@
 /** What each character of ASCII is in EDN. */
 const kinds = new Uint8Array(128)
-const [inWord, blank, delimiter] = [0, 1, 2]
+const inWord = 0
+const blank = 1
+const delimiter = 2
 for (const character of " \t\n\r\f,") kinds[character.charCodeAt(0)] = blank
 for (const character of '()[]{}";') kinds[character.charCodeAt(0)] = delimiter
 

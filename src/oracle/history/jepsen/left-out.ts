@@ -28,7 +28,8 @@ export function newTally(): Tally {
   const counts = new Map<Kind, Map<string, number>>()
   return {
     add(operation) {
-      const [kind, { f }] = [kindOf(operation), operation]
+      const kind = kindOf(operation)
+      const { f } = operation
       const names = counts.get(kind) ?? new Map<string, number>()
       counts.set(kind, names.set(f, (names.get(f) ?? 0) + 1))
     },

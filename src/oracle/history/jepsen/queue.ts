@@ -53,7 +53,8 @@ export function queueWorkload(): Workload {
       const seeks = isSeek ? partitionsIn(invocation.value) : []
       return [{ type }, ...seeks.map((partition) => ({ type, f: "seek", partition, at: "earliest" }))]
     }
-    const [parts, done] = [microOperationsOf(invocation), microOperationsOf(operation)]
+    const parts = microOperationsOf(invocation)
+    const done = microOperationsOf(operation)
     const answers = parts.flatMap(([name], op) =>
       name === "send" ? [{ op, ...sendAnswer(operation, done[op], isTransaction(parts)) }] : [],
     )

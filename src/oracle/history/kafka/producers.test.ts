@@ -63,7 +63,8 @@ test("a resend gets its first offset however old it is, and a refused one undoes
 })
 
 test("producer ids have 64 bits", () => {
-  const [one, other] = ["4611686018427387905", "4611686018427387906"]
+  const one = "4611686018427387905"
+  const other = "4611686018427387906"
   expect(outcomeOf([wrote("ann", "a", 0, numbers(0, 0, one)), wrote("bob", "a", 1, numbers(0, 0, other))])).toBe(
     "allowed",
   )

@@ -9,7 +9,8 @@ const init = (process: string) => does(process, "init-producer", { transactional
 /** Writes a to t-0 and b to t-1. Later records follow the markers. */
 const open = [does("ann", "begin"), wrote("ann", "a", 0), wrote("ann", "b", 0, there)]
 const later = [wrote("bob", "x", 2), wrote("bob", "y", 2, there)]
-const [commit, abort] = [does("ann", "commit"), does("ann", "abort")]
+const commit = does("ann", "commit")
+const abort = does("ann", "abort")
 const unknown = [does("ann", "commit", timedOut), does("ann", "commit", { type: "fail", error: "PRODUCER_FENCED" })]
 
 test("read_committed shows a transaction only after its commit was sent", () => {
@@ -33,8 +34,10 @@ test("a read without an isolation level may show an aborted record or not, and t
 })
 
 test("a transaction with an unknown outcome is all there or all gone", () => {
-  const [a, b] = [fetched("0a 2x"), fetched("0b 2y", there)]
-  const [noA, noB] = [fetched("2x"), fetched("2y", there)]
+  const a = fetched("0a 2x")
+  const b = fetched("0b 2y", there)
+  const noA = fetched("2x")
+  const noB = fetched("2y", there)
   expect(outcomeOf([open, unknown, later, a, b], committed)).toBe("allowed")
   expect(outcomeOf([open, unknown, later, noA, noB], committed)).toBe("allowed")
   expect(outcomeOf([open, unknown, later, noB, a], committed)).toBe("one-outcome")
@@ -62,10 +65,8 @@ test("a producer cannot commit records once its successor is initialised", () =>
   expect(outcomeOf([init("ann"), open, init("eve"), unknown])).toBe("allowed")
   expect(outcomeOf([init("ann"), open, does("ann", "commit", timedOut), init("eve"), commit])).toBe("allowed")
   expect(outcomeOf([init("ann"), does("ann", "begin"), init("eve"), commit])).toBe("allowed")
-  const [asks, gets] = [
-    { ...init("eve"), type: "invoke" },
-    { process: "eve", type: "ok" },
-  ]
+  const asks = { ...init("eve"), type: "invoke" }
+  const gets = { process: "eve", type: "ok" }
   expect(outcomeOf([asks, init("ann"), gets, open, commit])).toBe("allowed")
 })
 

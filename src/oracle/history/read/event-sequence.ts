@@ -17,7 +17,8 @@ export function* eventsInSequence(
   onCutOff: (line: number) => void,
 ): Iterable<PlacedEvent> {
   /** The line at the end of the last event, and the one at the start of the next. */
-  let [lineBefore, line] = [1, 1]
+  let lineBefore = 1
+  let line = 1
   let number = 0
   try {
     for (const window of windowsOver(pieces)) {

@@ -22,7 +22,8 @@ export function parsedFields<T>(schema: z.ZodType<T>, data: unknown): Parsed<T> 
 const firstMistake: object = { abortEarly: true }
 
 function parserOf(schema: z.ZodType): Parser {
-  const [correct, compiled] = [correctionFor(schema), z.compile(schema)]
+  const correct = correctionFor(schema)
+  const compiled = z.compile(schema)
   return (given) => {
     let data = correct(given)
     let parsed = compiled.safeParse(data, firstMistake)

@@ -23,7 +23,8 @@ function* pieces(path: string, onWait: () => void): Iterable<Uint8Array> {
     // Two bytes show the compression and the encoding, and a pipe may give them one by one.
     for (let least = 2; ; least = 1) {
       const bytes = Buffer.allocUnsafe(pieceBytes)
-      let [count, more] = [0, 0]
+      let count = 0
+      let more = 0
       do {
         more = attempt(path, () => readSome(file, bytes.subarray(count), onWait))
         count += more

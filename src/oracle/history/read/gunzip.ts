@@ -39,7 +39,8 @@ const isGzip = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] ===
 function newInflater(name: string): (bytes: Uint8Array) => Iterable<Uint8Array> {
   const stream = new ZStream()
   zlibInflateInit2(stream, gzipFormat)
-  let [given, made] = [0, 0]
+  let given = 0
+  let made = 0
   let isAtEnd = false
   const refusal = (says: string) => new QuorateError("BAD_HISTORY", `${name}: ${says}`)
 

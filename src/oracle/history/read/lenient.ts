@@ -50,7 +50,8 @@ function listCorrection(shapes: readonly Shape[]): ((list: readonly unknown[]) =
       false,
     )
   const length = Math.max(...shapes.map(({ prefixItems = [] }) => prefixItems.length))
-  const [first, rest] = [Array.from({ length }, (_, index) => at(index)), at(length)]
+  const first = Array.from({ length }, (_, index) => at(index))
+  const rest = at(length)
   return (list) => {
     let copy: unknown[] | undefined
     for (let index = 0; index < list.length; index += 1) {

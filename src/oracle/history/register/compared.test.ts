@@ -37,11 +37,13 @@ function altered(seed: number): readonly RegisterLine[] {
 
 test("the checker and the model find the same first impossible answer, and the same right ones", () => {
   const verdicts = upTo(runs(400)).map((seed) => {
-    const [lines, initial] = [altered(seed), seed % 2 === 0 ? "nil" : undefined]
+    const lines = altered(seed)
+    const initial = seed % 2 === 0 ? "nil" : undefined
     const { verdict, violation } = judgeHistory(historyWith(lines, initial))
     expect(violation?.line, `seed ${seed}`).toBe(impossibleLine(lines, initial))
     if (violation === undefined) return verdict
-    const [before, wrong] = [lines.slice(0, violation.line - 2), lines[violation.line - 2]]
+    const before = lines.slice(0, violation.line - 2)
+    const wrong = lines[violation.line - 2]
     for (const value of violation.allowed)
       expect(impossibleLine([...before, { ...wrong, value }], initial), `seed ${seed}`).toBeUndefined()
     const places = violation.matters.flatMap((one) => one.lines)

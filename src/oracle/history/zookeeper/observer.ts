@@ -19,7 +19,8 @@ export function zooKeeperObserver(ids: Ids): Observer<VisibleZooKeeper, Line<Zoo
   /** Undefined where the line tells nothing about the request. */
   function receivedIn({ event, request }: Line<ZooKeeperEvent>): Received | undefined {
     if (request !== undefined && !answers.has(event)) {
-      const [sent, answer] = [sentBy(request), answerOf(event, ids)]
+      const sent = sentBy(request)
+      const answer = answerOf(event, ids)
       answers.set(
         event,
         answer && !(answer.error === "other" && isRead(sent.operation)) ? { ...sent, answer } : undefined,
@@ -38,7 +39,8 @@ export function zooKeeperObserver(ids: Ids): Observer<VisibleZooKeeper, Line<Zoo
       return stepsOf(care, "Receives", received, waysAfterAnswer(state, received))
     },
     hidden(line, state) {
-      const [notice, received] = [noticeOf(line.event, ids), receivedIn(line)]
+      const notice = noticeOf(line.event, ids)
+      const received = receivedIn(line)
       if (line.event.f === "expired") return unseenBeforeExpiry(state, line.event.process)
       if (notice !== undefined) return unseenBeforeNotice(state, notice)
       return received === undefined ? [] : unseenBeforeAnswer(state, received)

@@ -65,7 +65,8 @@ describe("requests that a session sends without waiting", () => {
   const start = done(0, create("/a", { value: "old" }))
   const sent = (op: number, request: Event) => ({ process: 0, type: "invoke", op, path: "/a", ...request })
   const ok = (op: number, value?: string) => ({ process: 0, type: "ok", op, ...(value && { value }) })
-  const [get, set] = [{ f: "get" }, { f: "set", value: "new" }]
+  const get = { f: "get" }
+  const set = { f: "set", value: "new" }
 
   test.each([
     ["a read before a write", (value: string) => [sent(1, get), sent(2, set), ok(1, value), ok(2)], "old", "new"],

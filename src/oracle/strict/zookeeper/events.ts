@@ -55,7 +55,8 @@ export function* checkEvents(state: State, session: Session): Steps {
 
 /** The events of one write may come in any order. */
 function isInOrder(events: Events, required: readonly Due[]): boolean {
-  let [start, end] = [0, 0]
+  let start = 0
+  let end = 0
   return required.every(({ event, moment }, at) => {
     if (moment !== required[at - 1]?.moment) start = end
     const position = events.indexOf(event, start)

@@ -45,7 +45,8 @@ export function learnStat(state: State, path: string, { version, ctime, mtime }:
   const node = treeOf(state).nodes[path]
   if (node === undefined || version === undefined) return
   state.isLost ||= version !== node.version
-  const [created, changed] = [state.log[node.czxid], state.log[node.mzxid]]
+  const created = state.log[node.czxid]
+  const changed = state.log[node.mzxid]
   if (created !== undefined) created.time ??= ctime
   if (changed !== undefined) changed.time ??= mtime
 }

@@ -59,7 +59,8 @@ function ruleOf({ kind, hasMoved }: Watch, { type }: Change, { cause }: Moment):
 }
 
 function owe(state: State, { due }: Session, change: Change, rule: Rule): void {
-  const [event, moment] = [eventText(change), now(state)]
+  const event = eventText(change)
+  const moment = now(state)
   const isRepeated = due.some((other) => other.event === event && other.moment === moment)
   due.push({ event, moment, rule: isRepeated ? undefined : rule })
 }

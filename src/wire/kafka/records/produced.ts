@@ -121,7 +121,8 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
     times && time !== -1 ? time < times[0] || time > times[1] : claimsAppendTime
   const from = new ByteReader(decompress(attributes, bytes.subarray(at.records), new Room(unpackedMegabytesMax)).bytes)
   const recordErrors: RecordError[] = []
-  let [maxTimestamp, isInOrder] = [-1, true]
+  let maxTimestamp = -1
+  let isInOrder = true
   for (let batchIndex = 0; batchIndex < count; batchIndex += 1) {
     const end = from.zigzag() + from.skip(1)
     const delta = from.zigzag()

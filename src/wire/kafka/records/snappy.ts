@@ -28,7 +28,8 @@ export function writeSnappy(bytes: Buffer): Buffer {
 /** The lowest two bits of a tag say whether a literal or a copy follows. The other six hold a length. */
 function readElement(from: ByteReader, to: Unpacked): void {
   const tag = from.littleEndian(1)
-  const [type, size] = [tag & 3, tag >> 2]
+  const type = tag & 3
+  const size = tag >> 2
   if (type === 0) to.add(from.bytes(1 + (size < 60 ? size : from.littleEndian(size - 59))))
   else if (type === 1) to.copy((size >> 3) * 256 + from.littleEndian(1), 4 + (size & 7))
   else to.copy(from.littleEndian(type === 2 ? 2 : 4), 1 + size)
@@ -48,7 +49,8 @@ export function readRawSnappy(bytes: Buffer, room: Room): Buffer {
 }
 
 export function readSnappy(bytes: Buffer, room: Room): Buffer {
-  const [from, to] = [new ByteReader(bytes), new Unpacked(room)]
+  const from = new ByteReader(bytes)
+  const to = new Unpacked(room)
   from.bytes(xerialMagic.length + 8) // two versions
   while (from.left > 0) from.part(from.number("int32"), (block) => readBlock(block, to))
   return to.done()

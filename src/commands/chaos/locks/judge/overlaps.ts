@@ -12,13 +12,16 @@ export interface Overlap {
 }
 
 /** Output can arrive late, and so put a report on the wrong side of a handover, at either end of a term. */
-const [countMin, secondsMin] = [3, 0.3]
+const countMin = 3
+const secondsMin = 0.3
 
 /** After so long without interleaved reports, an overlap is over. */
 export const lullOf = ({ session, gap }: Limits): number => Math.max(session, 2 * gap)
 
 export function overlapsIn(work: readonly Work[], limits: Limits): readonly Overlap[] {
-  const [latest, open, closed] = [new Map<string, Work>(), new Map<string, Overlap>(), [] as Overlap[]]
+  const latest = new Map<string, Work>()
+  const open = new Map<string, Overlap>()
+  const closed = [] as Overlap[]
   for (const report of work) {
     const { instance, term, at } = report
     const previous = latest.get(instance)

@@ -17,8 +17,10 @@ function isNewLeader(report: Fenced, previous: Fenced | undefined, events: LockE
 /** How many tokens were compared with those of earlier leaders, and the first that was not higher. */
 export function checkTokens(work: readonly Work[], events: LockEvents, limits: Limits): readonly [number, string?] {
   const reports = work.filter((one): one is Fenced => one.token !== undefined)
-  const [latest, highest] = [new Map<string, Fenced>(), new Map<string, Fenced>()]
-  let [checks, settled] = [0, 0]
+  const latest = new Map<string, Fenced>()
+  const highest = new Map<string, Fenced>()
+  let checks = 0
+  let settled = 0
   for (const report of reports) {
     const { instance, token, at } = report
     for (let old = reports[settled]; old && old.at <= at - latencySeconds; old = reports[++settled])

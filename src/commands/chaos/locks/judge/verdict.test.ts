@@ -19,12 +19,14 @@ const deposed = [...queue, ...fault(2), ...expires("A", 2)]
 const exits = (instance: string, more = {}): Line[] => [
   [3, "exit", { instance, isAsked: false, restarts: false, ...more }],
 ]
-const [big, up] = [2n ** 60n, [[0, "up", { instance: "A" }]] as Line[]]
+const big = 2n ** 60n
+const up = [[0, "up", { instance: "A" }]] as Line[]
 
 /** A and B alternate every 10 ms. The reports of A arrive `late`. */
 const turns = (late: number, claim = claims): Line[] =>
   Array.from({ length: 400 }, (_, turn) => {
-    const [name, at] = [turn % 2 ? "A" : "B", turn / 100]
+    const name = turn % 2 ? "A" : "B"
+    const at = turn / 100
     return [...claim(name, at), ...leads(name, at + (turn % 2) * late, undefined, BigInt(turn))]
   }).flat()
 

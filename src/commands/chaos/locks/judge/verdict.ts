@@ -89,7 +89,8 @@ function ofMishaps({ mishap: [mishap] }: LockEvents): Finding | undefined {
 /** The verdict on a run so far. */
 export function lockVerdictOf(events: LockEvents, limits: Limits, now: number): LockVerdict {
   const work = workIn(events)
-  const [overlaps, last] = [overlapsIn(work, limits), work.at(-1)]
+  const overlaps = overlapsIn(work, limits)
+  const last = work.at(-1)
   const real = overlaps.filter(isReal)
   const [tokens, says] = checkTokens(work, events, limits)
   const findings: readonly (Finding | undefined)[] = [

@@ -72,7 +72,8 @@ export class Conductor {
     await this.#start()
     while (!setup.shouldStop?.()) {
       await until(this.#stage, () => recovery.length === fault.length)
-      const [next, left] = [this.#plan[0], this.#plan.length]
+      const next = this.#plan[0]
+      const left = this.#plan.length
       const hasFired = (): boolean => this.#plan.length < left
       await this.#sessions.untilRestored()
       if (!hasFired()) await this.#observe(hasFired)
@@ -96,7 +97,9 @@ export class Conductor {
   async #observe(isInterrupted: () => boolean): Promise<void> {
     const { journal, limits } = this.#stage
     const { report, fault } = journal.events
-    const [{ session, gap, turn, overlap, timeout }, since, before] = [limits(), journal.now, report.length]
+    const { session, gap, turn, overlap, timeout } = limits()
+    const since = journal.now
+    const before = report.length
     const afterFault = 2 * gap + (this.#contenders.living.length - 1) * turn
     const seconds = this.#hasFaults ? session / 4 + (fault.length > 0 ? afterFault : 0) : Math.min(6, 1.5 * session)
     const hasWorked = (): boolean =>
@@ -120,7 +123,8 @@ export class Conductor {
 
   #see(request: ZooKeeperRequest, moment: Moment): void {
     const { api, path, listener, response } = request
-    const [sender, next] = [this.#contenders.named(listener), this.#plan[0]]
+    const sender = this.#contenders.named(listener)
+    const next = this.#plan[0]
     if (sender === undefined) return
     const hasLed = this.#haveLed.has(listener)
     if (moment === "done" && api !== "ping") {
@@ -140,7 +144,9 @@ export class Conductor {
   }
 
   #inject(sender: Supervised | undefined, request?: ZooKeeperRequest): void {
-    const [{ journal, fail }, fault, contenders] = [this.#stage, this.#plan[0], this.#contenders]
+    const { journal, fail } = this.#stage
+    const fault = this.#plan[0]
+    const contenders = this.#contenders
     if (fault === undefined || this.#isOver) return
     const { kind, on = sender?.slot } = fault
     const leader = journal.events.report.at(-1)?.instance

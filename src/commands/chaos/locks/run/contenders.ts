@@ -40,7 +40,8 @@ export class Contenders extends Supervisor<Supervised> {
 
   /** Starts an instance, by default an additional one, and waits until it has a session. */
   async join(slot = Math.max(0, ...this.all.map((one) => one.slot)) + 1): Promise<void> {
-    const [{ setup, journal }, before] = [this.#stage, this.all.length]
+    const { setup, journal } = this.#stage
+    const before = this.all.length
     const attempts = (): readonly Supervised[] => this.all.slice(before).filter((one) => one.slot === slot)
     const isUp = (): boolean => attempts().some((one) => this.isUp(one))
     const hasGivenUp = (): boolean =>
@@ -61,7 +62,8 @@ export class Contenders extends Supervisor<Supervised> {
 
   protected async launch(instance: Supervised): Promise<Running> {
     const { setup, ensemble, journal, log, defer } = this.#stage
-    const [{ name, slot }, { application }] = [instance, setup]
+    const { name, slot } = instance
+    const { application } = setup
     const { connectString } = await unusedListener(
       () => ensemble.listen(name),
       (one) => one.servers,

@@ -53,7 +53,8 @@ async function lasting({ defer }: Strike, undos: (() => void)[], end: Promise<un
 
 /** The end of the silence would tell a leader what it must find out on its own. */
 async function untilSteppedDown(strike: Strike, name: string): Promise<void> {
-  const [{ journal }, { session, gap, overlap, timeout }] = [strike, strike.limits()]
+  const { journal } = strike
+  const { session, gap, overlap, timeout } = strike.limits()
   const lastAt = (): number => journal.events.report.findLast(({ instance }) => instance === name)?.at ?? 0
   await wait(strike, 1.3)
   await until(

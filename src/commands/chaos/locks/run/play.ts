@@ -42,7 +42,8 @@ async function playOn(stage: LockStage, { plan, onStep, onStall }: Order<LockRun
   const { setup, journal, log } = stage
   const { events } = journal
   function judged(limits: Limits): LockRun {
-    const [fired, seconds] = [events.fault.map(({ fault }) => fault), journal.now]
+    const fired = events.fault.map(({ fault }) => fault)
+    const seconds = journal.now
     return {
       ...lockVerdictOf(events, limits, seconds),
       plan,

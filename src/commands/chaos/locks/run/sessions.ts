@@ -45,7 +45,8 @@ export class Sessions {
 
   /** Waits until each instance is back, and each abandoned session has expired, because that can change the leader. */
   async untilRestored(): Promise<void> {
-    const [stage, contenders] = [this.#stage, this.#contenders]
+    const stage = this.#stage
+    const contenders = this.#contenders
     const seconds = 2 * stage.limits().session
     this.read()
     await Promise.all([

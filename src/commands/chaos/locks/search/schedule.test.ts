@@ -35,7 +35,8 @@ test("each request and each response is lost, and then the leader goes", () => {
 })
 
 test("the requests after a reconnect are swept too", () => {
-  const [schedule, plan] = [scheduleOf(), [{ kind: "disconnect", on: 2 }] as const]
+  const schedule = scheduleOf()
+  const plan = [{ kind: "disconnect", on: 2 }] as const
   plansOf(schedule)
   schedule.learn({ plan, fired: plan, events: lockEvents(fault(1), sends("B", 2, "setWatches")) })
   expect(plansOf(schedule)[0]).toMatchObject([...plan, { kind: "lose-request", at: { api: "setWatches" } }, {}])

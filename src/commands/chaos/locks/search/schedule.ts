@@ -11,7 +11,8 @@ import { type LockPlan, leaderPlans, racesOf, randomPlans, scouts, stepsIn, swee
 
 type LockJob = Job<LockSetup, LockRun>
 
-const [replays, usualRandomRuns] = [4, 8]
+const replays = 4
+const usualRandomRuns = 8
 /** After so many seconds, a default check begins no more runs. */
 const usualBudget = 600
 

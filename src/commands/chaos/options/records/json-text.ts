@@ -3,7 +3,9 @@
 /** Finds the end of the object or array that opens at `start`, and the text between its own commas and colons. */
 export function containerAt(text: string, start = 0): { readonly end: number; readonly parts: readonly string[] } {
   const parts: string[] = []
-  let [depth, from, isInString] = [0, start + 1, false]
+  let depth = 0
+  let from = start + 1
+  let isInString = false
   for (let at = start; at < text.length; at += 1) {
     const sign = text.charAt(at)
     if (sign === "\\") at += 1

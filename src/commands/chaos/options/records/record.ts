@@ -51,7 +51,8 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
   if (unused.length > 0) note(`not used: ${unused.join(", ")}`)
   if (!fields.has("value") && !fields.has("valueBase64")) refuse("expected value or valueBase64")
   function data(name: string): RecordData {
-    const [text, encoded] = [fields.get(name), fields.get(`${name}Base64`)]
+    const text = fields.get(name)
+    const encoded = fields.get(`${name}Base64`)
     if (text && encoded) refuse(`expected ${name} or ${name}Base64, found both`)
     if (encoded) return bytesIn(encoded, source)
     return text ? dataIn(text, source) : source.defaultKey

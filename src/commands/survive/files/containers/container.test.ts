@@ -35,7 +35,8 @@ const oneCopy = {
   "transaction.state.log.replication.factor": "1",
   "transaction.state.log.min.isr": "1",
 }
-const [confluent, bitnami] = ["confluentinc/cp-kafka:7.6.1", "bitnamilegacy/kafka:3.9.0"]
+const confluent = "confluentinc/cp-kafka:7.6.1"
+const bitnami = "bitnamilegacy/kafka:3.9.0"
 const broker = { KAFKA_BROKER_ID: "1", KAFKA_ZOOKEEPER_CONNECT: "zk:2181" }
 const ofBroker = { "broker.id": "1", "zookeeper.connect": "zk:2181" }
 

@@ -35,7 +35,9 @@ export class Edits {
       if (words[0] === "|") continue
       const edit = unsure.has(words) ? "unsure" : "sure"
       const after = (...signs: string[]) => words.find((_, index) => signs.includes(words[index - 1] ?? ""))
-      const [source, mark, target] = [after("<"), after("<<")?.replace(/^-/, ""), after(">", ">>")]
+      const source = after("<")
+      const mark = after("<<")?.replace(/^-/, "")
+      const target = after(">", ">>")
       let input = source === undefined ? (commands[at - 1]?.[0] === "|" ? output : undefined) : this.#file(source)
       if (mark !== undefined) {
         const body: Words[] = []
@@ -64,7 +66,8 @@ export class Edits {
   }
 
   #write(word: string, output: (() => Lines) | undefined, mode: "add" | "replace" | "edit", edit: Edit): void {
-    const [path, before] = [this.#path(word), this.#file(word)]
+    const path = this.#path(word)
+    const before = this.#file(word)
     // Branches that write different files leave open which one counts.
     const isOptional = mode === "replace" && edit === "unsure"
     const source = isOptional && this.#optional.has(path) ? undefined : output
@@ -88,7 +91,8 @@ export class Edits {
   #run(words: Words, input: (() => Lines) | undefined, edit: Edit): (() => Lines) | undefined {
     const isRedirect = (word = ""): boolean => /^\d?[<>]+$/.test(word)
     const [program = "", ...all] = words.filter((word, index) => !isRedirect(word) && !isRedirect(words[index - 1]))
-    const [options, operands] = [all.filter((word) => /^-/.test(word)), all.filter((word) => !/^-/.test(word))]
+    const options = all.filter((word) => /^-/.test(word))
+    const operands = all.filter((word) => !/^-/.test(word))
     const joined = (paths: Words): (() => Lines) | undefined => {
       const files = paths.map((path) => this.#file(path))
       return files.length === 0 ? input : () => files.flatMap((file) => file())
@@ -131,7 +135,8 @@ export class Edits {
 
   /** A command counts as followed only if each of its patterns finds a line. */
   #replaced(words: Words, lines: Lines, replacements: readonly Replacement[], edit: Edit): Lines {
-    let [now, found] = [lines, 0]
+    let now = lines
+    let found = 0
     for (const { pattern, text } of replacements) {
       const value = expanded("", text ?? "", this.#reading).value
       let isFound = false

@@ -180,7 +180,8 @@ function currentChart(values: Values): readonly Configured[] {
   values.note(values.at(...ignored), `${which(values, "from 24 on")}, which ignores ${ignored.join(", ")}`)
   const group = (role: "controller" | "broker", roles: string, count: number, firstId: number) => {
     const both = (key: string) => [values.at(key), values.at(`${role}.${key}`)]
-    const [extra, overrides] = [[...both("extraConfig"), ...both("extraConfigYaml")], both("overrideConfiguration")]
+    const extra = [...both("extraConfig"), ...both("extraConfigYaml")]
+    const overrides = both("overrideConfiguration")
     const mattering = (parts: readonly (YamlPart | undefined)[]) =>
       parts.flatMap(settingsIn).find(({ name }) => isRelevant(name))
     const config = values.at(`${role}.config`, "config")

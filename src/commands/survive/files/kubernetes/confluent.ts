@@ -5,11 +5,9 @@ import { annotationOf, type Inventory, isNear, meant, type Resource, titleOf } f
 import { given, idIn, numberIn, numbersFrom, settingAt, settingsIn, settled, supplied } from "./parts.ts"
 import { placed, rackLabels } from "./zones.ts"
 
-const [kafkaType, controllerType, zooKeeperType] = [
-  "Kafka.platform.confluent.io",
-  "KRaftController.platform.confluent.io",
-  "Zookeeper.platform.confluent.io",
-]
+const kafkaType = "Kafka.platform.confluent.io"
+const controllerType = "KRaftController.platform.confluent.io"
+const zooKeeperType = "Zookeeper.platform.confluent.io"
 const operator = "Confluent for Kubernetes"
 
 /** Reads the resources of Confluent for Kubernetes, by its CRDs and confluentinc/confluent-kubernetes-examples. */

@@ -35,7 +35,8 @@ export class Pod {
     const resolved = (text: string): string => withOrdinal(text, this.#name, [...variables.values()])
     // Kubernetes leaves an unknown `$(NAME)` as it is, and a shell then runs it as a command.
     const words = (key: string) => textsIn(part.at(key)).map((word) => resolved(expanded(word, variables).value))
-    const [entrypoint, command] = [words("command"), words("args")]
+    const entrypoint = words("command")
+    const command = words("args")
     const mounts = this.volumes.mountsOf(part)
     const fileAt: Container["fileAt"] = (path) => {
       const found = this.volumes.fileAt(part, path)
@@ -114,7 +115,8 @@ export class Pod {
 
   #valueOf(entry: YamlPart, variables: ReadonlyMap<string, Variable>): Value | undefined {
     const unknown: Value = { value: `\${${entry.at("name")?.text}}`, isUnknown: true }
-    const [value, from] = [entry.at("value"), entry.at("valueFrom")]
+    const value = entry.at("value")
+    const from = entry.at("valueFrom")
     if (value?.text !== undefined) return { ...placeOf(value), ...expanded(value.text, variables) }
     if (from === undefined || from.isNull) return value === undefined || value.isNull ? { value: "" } : unknown
     const key = from.at("configMapKeyRef") ?? from.at("secretKeyRef")

@@ -39,11 +39,9 @@ describe("ZooKeeper or KRaft", () => {
   const inPools = { "strimzi.io/node-pools": "enabled" }
   const pools = [pool("a", "broker", 3), pool("b", "controller", 1)]
   const kinds = (...all: readonly object[]) => linesOf(readResources(...all)).map((line) => line.replace(/ \[.*\]/, ""))
-  const [brokers, controllers, servers] = [
-    "shop: 3 broker process.roles=broker",
-    "shop: 1 broker process.roles=controller",
-    "shop: 3 zookeeper",
-  ]
+  const brokers = "shop: 3 broker process.roles=broker"
+  const controllers = "shop: 1 broker process.roles=controller"
+  const servers = "shop: 3 zookeeper"
 
   test("pools count only with the annotation", () => {
     expect(kinds(kafka(classic, {}, inPools), pool("a", "broker", 3))).toEqual([brokers, servers])

@@ -106,7 +106,8 @@ export class KcatReader {
   }
 
   #whole(index: number, leader: number, all: string, inSync: string): ObservedPartition | undefined {
-    const [replicas, isr] = [this.#seen.topics.ids(all), this.#seen.topics.ids(inSync)]
+    const replicas = this.#seen.topics.ids(all)
+    const isr = this.#seen.topics.ids(inSync)
     const partition = replicas && isr && { index, leader: leader < 0 ? null : leader, replicas, isr }
     return partition && isWhole(partition) ? partition : undefined
   }

@@ -75,7 +75,8 @@ export class QuorumReader {
     if (leader.status !== "Leader")
       throw mistakeAt(leader, "expected the leader in the first row, found another node. Pass the whole table")
     const observed = (replica: Replica): Observed => {
-      const [{ id, status, file, line }, isUp] = [replica, keepsUp(replica, leader)]
+      const { id, status, file, line } = replica
+      const isUp = keepsUp(replica, leader)
       return {
         id,
         role: status === "Observer" ? "observer" : "controller",

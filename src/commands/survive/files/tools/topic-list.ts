@@ -95,7 +95,8 @@ const noLists: PartitionRow["lists"] = new Map()
 function partitionIn(text: string, seen: Seen): PartitionRow | undefined {
   const [, name, index, head, all = "", inSync = "", rest = ""] = partitionLine.exec(text) ?? []
   if (name === undefined) return undefined
-  const [replicas, isr] = [seen.topics.ids(all), seen.topics.ids(inSync)]
+  const replicas = seen.topics.ids(all)
+  const isr = seen.topics.ids(inSync)
   const lists = rest === "" ? noLists : listsIn(rest, seen)
   if (replicas === undefined || isr === undefined || lists === undefined) return undefined
   const partition = { index: Number(index), leader: Number(head) >= 0 ? Number(head) : null, replicas, isr }

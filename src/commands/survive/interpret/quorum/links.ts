@@ -17,7 +17,8 @@ export function linkMistake(
   members: readonly Member[],
   findings: Findings,
 ): Mistake | undefined {
-  const [own, { name, network }] = [from.process.network, to.process]
+  const own = from.process.network
+  const { name, network } = to.process
   const { id, host, ports } = entry
   const listensAt = (some: readonly (string | undefined)[]): boolean =>
     to.ports.length === 0 || some.join() === to.ports.join()

@@ -39,7 +39,8 @@ export function sessionCalls(link: Link): Calls<"fetchInSession"> {
   return {
     async fetchInSession({ epoch, ...position }) {
       const fetch = { ...position, isolation: "read_uncommitted", minVersion: 7 } as const
-      const [leader, sending] = [link.leader(fetch.partition), versionsFor(link, fetch)]
+      const leader = link.leader(fetch.partition)
+      const sending = versionsFor(link, fetch)
       const request = { ...requestFor(link, epoch === 0 ? [fetch] : [], fetch), sessionEpoch: epoch }
       const answer = await link.call(leader, "Fetch", { ...request, sessionId: epoch === 0 ? 0 : sessionId }, sending)
       const hasSession = answer.sessionId !== 0

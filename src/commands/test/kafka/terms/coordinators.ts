@@ -49,7 +49,8 @@ async function acceptedTimeout(
 export async function learnGroups(link: Link, calls: Calls): Promise<void> {
   const { terms } = link.brokers
   const { settings } = terms
-  const [min, max] = ["group.min.session.timeout.ms", "group.max.session.timeout.ms"]
+  const min = "group.min.session.timeout.ms"
+  const max = "group.max.session.timeout.ms"
   terms.sessionTimeout = Math.min(Math.max(usualTimeout, ...settings.numbers(min)), settings.least(max))
   const offsets = [{ partition: 0, offset: 0, metadata: "", leaderEpoch: -1 }]
   await tryCoordinator(link, "group", () => calls.commitOffsets({ group: "probe", offsets }))

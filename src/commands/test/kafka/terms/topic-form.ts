@@ -9,7 +9,9 @@ import type { TopicForm } from "./terms.ts"
 
 type Wish = readonly [name: string, value: string | number, isUnsuited: (value: string) => boolean]
 
-const [hour, day, mebibyte] = [3_600_000, 86_400_000, 2 ** 20]
+const hour = 3_600_000
+const day = 86_400_000
+const mebibyte = 2 ** 20
 
 /** Bytes that hold the largest batch of a run. */
 export const largestBatch = mebibyte / 4

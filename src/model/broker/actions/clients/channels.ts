@@ -33,7 +33,8 @@ export const handleRequest = <K extends ClientMessage["kind"]>(
       return !("partition" in request) || kafka.storedIsr.isWaiting?.(kafka, state, broker, request.partition) !== true
     },
     effect(draft, pair) {
-      const [from, to] = [clientProcess(pair.client), brokerProcess(pair.broker)]
+      const from = clientProcess(pair.client)
+      const to = brokerProcess(pair.broker)
       const request = receive(draft.clientChannels, from, to) as Message<K>
       const response = answer(draft, pair, request)
       if (response !== null) send(draft.clientChannels, to, from, response as Draft<ClientMessage>)

@@ -36,7 +36,8 @@ function happenings(before: AsyncIsrState, after: AsyncIsrState, step: Step): re
   const grown = Object.keys(after.offsets)
     .map(Number)
     .filter((id) => endOf(after, id) > endOf(before, id))
-  const [was, is] = [before.controller, after.controller]
+  const was = before.controller
+  const is = after.controller
   const asked =
     after.leader.pendingIsr.join() === before.leader.pendingIsr.join() ? "" : after.leader.pendingIsr.join(",")
   return [

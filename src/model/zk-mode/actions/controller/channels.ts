@@ -21,7 +21,8 @@ export function isArriving(
   to: BrokerId,
   kind: ControllerMessage["kind"],
 ): boolean {
-  const [sender, receiver] = [brokerProcess(from), brokerProcess(to)]
+  const sender = brokerProcess(from)
+  const receiver = brokerProcess(to)
   const found = findInChannel(state.controllerRequestChannels, sender, receiver, isOf(kind))
   return found !== undefined && carries(state.links, sender, receiver)
 }

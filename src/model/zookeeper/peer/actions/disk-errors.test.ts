@@ -81,7 +81,8 @@ test.each([
     zookeeper: { observers: 1, ...rules },
     budgets: { creates: 1, clientCrashes: 1, snapshots: 1 },
   })
-  const [client, server] = ["client1", 2]
+  const client = "client1"
+  const server = 2
   take("ClientCreates", { client, mode: "ephemeral" })
   settle()
   take("CrashClient", { client })

@@ -104,7 +104,8 @@ const losesLeadersSnapshot = (ensemble: Ensemble): Action<ZooKeeperState> =>
     guard: (state, { server }) =>
       state.servers[server]?.up === false && (state.peers[server]?.withoutSnapshot ?? null) !== null,
     effect: (draft, { server: id }) => {
-      const [server, peer] = [serverOf(draft, id), peerOf(draft, id)]
+      const server = serverOf(draft, id)
+      const peer = peerOf(draft, id)
       const older: OlderDisk | null = fromDraft(peer.withoutSnapshot)
       if (older === null) return
       const log = [...older.log, ...fromDraft(server.log)]

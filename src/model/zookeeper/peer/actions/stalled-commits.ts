@@ -41,7 +41,8 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
       choices,
       guard: (state, { server }) => state.peers[server]?.stalledCommit !== undefined,
       effect: (draft, { server: id }) => {
-        const [server, peer] = [serverOf(draft, id), peerOf(draft, id)]
+        const server = serverOf(draft, id)
+        const peer = peerOf(draft, id)
         const txn: Txn | undefined = fromDraft(peer.stalledCommit)
         invariant(txn, "a write has stalled")
         server.tree = castDraft(applyTxn(fromDraft(server.tree), txn))

@@ -124,7 +124,8 @@ export function newConsumers(cluster: Cluster) {
       progress.set(`${name} ${held.group}`, Math.max(last + 1, progress.get(`${name} ${held.group}`) ?? 0))
     if (held === undefined) cluster.notes.count("pollsInGroups")
     if (position !== undefined && offset < position.next) {
-      const [matters, allowed] = [[position.by, read.by], `records from offset ${position.next} on`]
+      const matters = [position.by, read.by]
+      const allowed = `records from offset ${position.next} on`
       cluster.blames.add({
         property: "polls-go-forward",
         anomaly: "nonmonotonic-poll",

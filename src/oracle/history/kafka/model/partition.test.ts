@@ -25,8 +25,10 @@ const numbered = (sequence: number, epoch = 0, id: number | string = 7): Fields 
   producer: { id, epoch },
   sequence,
 })
-const [lost, refused] = [{ type: "info" }, { type: "fail", error: "TOPIC_AUTHORIZATION_FAILED" }]
-const [once, final] = [{ acks: 1 }, { final: true }]
+const lost = { type: "info" }
+const refused = { type: "fail", error: "TOPIC_AUTHORIZATION_FAILED" }
+const once = { acks: 1 }
+const final = { final: true }
 
 type Operations = readonly (readonly Fields[])[]
 

@@ -43,7 +43,8 @@ export function usesNoMore(
 ): boolean {
   if (one === other) return true
   const surplus = new Map<WritePool, number>()
-  let [mine, theirs] = [one, other]
+  let mine = one
+  let theirs = other
   while (mine !== theirs)
     if (mine !== undefined && mine.total >= (theirs?.total ?? 0)) {
       surplus.set(mine.pool, (surplus.get(mine.pool) ?? 0) + 1)

@@ -67,7 +67,8 @@ function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: 
   const results = resultsOf(operation, answer)
   let next: VisibleZooKeeper | undefined = state
   for (const [index, write] of writesOf(operation).entries()) {
-    const [from, to] = [unnamed(write.path, id, index), results[index]?.path]
+    const from = unnamed(write.path, id, index)
+    const to = results[index]?.path
     if (next === undefined || to === undefined || write.f !== "create" || !write.sequential) continue
     if (nodeIn(next.nodes, from) !== undefined) next = named(next, from, to)
     else if (!nodeAt(next, to).versions.some(({ facts }) => facts.dates?.czxid === id)) return undefined

@@ -47,7 +47,8 @@ export const isAboutData = ({ facts }: Need): boolean => fields.some((field) => 
 export function withDates(order: Order | undefined, facts: Facts): Order | undefined {
   let next = order
   for (const field of ["czxid", "mzxid", "pzxid"] as const) {
-    const [change, zxid] = [facts.dates?.[field], facts[field]]
+    const change = facts.dates?.[field]
+    const zxid = facts[field]
     if (change !== undefined && zxid !== undefined) next = next && withZxid(next, change, zxid)
   }
   return next

@@ -17,7 +17,8 @@ export function nodesOf(all: Readonly<Record<Path, Node>>): Nodes {
 
 /** The first index in a sorted list whose path does not come before this one. */
 export function firstNotBelow(paths: readonly Path[], path: Path): number {
-  let [from, to] = [0, paths.length]
+  let from = 0
+  let to = paths.length
   while (from < to) {
     const middle = (from + to) >> 1
     if ((paths[middle] as Path) < path) from = middle + 1

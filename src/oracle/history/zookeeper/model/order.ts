@@ -55,7 +55,8 @@ const earliest = (a: Clock, b: Clock): Clock => ({
 const justBefore = ({ answers, zxid }: Clock): Clock => ({ answers, zxid: zxid === never.zxid ? zxid : zxid - 1 })
 
 function indexOf({ changes }: Order, id: ChangeId): number {
-  let [from, to] = [0, changes.length]
+  let from = 0
+  let to = changes.length
   while (from < to) {
     const middle = (from + to) >> 1
     if ((changes[middle]?.id ?? 0) < id) from = middle + 1

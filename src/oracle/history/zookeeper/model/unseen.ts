@@ -97,7 +97,8 @@ function unseenBefore(
   const all = openWrites(state)
   let rest = all.filter((one) => one !== request)
   const add = (isNeeded: (one: Request) => boolean) => {
-    const [found, others] = [rest.filter(isNeeded), rest.filter((one) => !isNeeded(one))]
+    const found = rest.filter(isNeeded)
+    const others = rest.filter((one) => !isNeeded(one))
     queue.push(...found)
     rest = others
   }

@@ -95,7 +95,8 @@ function shortest(excerpt: Problem, explained: number, effort: Effort): Proof {
 
 /** The first index at which something holds that holds at `last`. It is likeliest to be small. */
 export function firstWhere(last: number, holds: (index: number) => boolean): number {
-  let [low, high] = [0, last]
+  let low = 0
+  let high = last
   while (low < high) {
     const middle = Math.min(2 * low, (low + high) >> 1)
     if (holds(middle)) high = middle

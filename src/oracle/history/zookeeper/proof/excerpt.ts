@@ -17,7 +17,8 @@ export function upTo(problem: Problem, last: number): Problem {
  */
 export function from({ steps, nodes, ...rest }: Problem, cut: number): Problem {
   const at = steps.findLastIndex(({ sent }) => sent < cut) + 1
-  const [before, after] = [steps.slice(0, at), steps.slice(at)]
+  const before = steps.slice(0, at)
+  const after = steps.slice(at)
   const ended = new Set(before.filter(({ ends, line }) => ends && line < cut).map(({ session }) => session))
   const ends = ephemeralsAt(before, cut)
     .filter(({ session }) => !ended.has(session))

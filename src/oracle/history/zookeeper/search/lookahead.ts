@@ -30,7 +30,8 @@ export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan,
 
   /** Whether enough other writes can set a node before a task, and give it the value that the task needs. */
   function canBeSet(node: Node, task: Task, times: number, value: unknown): boolean {
-    let [missing, hasValue] = [times, value === undefined]
+    let missing = times
+    let hasValue = value === undefined
     for (let link = agendas[node.id]?.sets.next; link !== undefined; link = link.next) {
       const { step } = link.item
       if (step.after > task.step.line) return false

@@ -71,7 +71,8 @@ export function newOptions(
 
   function* all(): Iterable<Task> {
     const first = plan.due.next?.item as Task
-    const [line, low] = [frontier(), lowest()]
+    const line = frontier()
+    const low = lowest()
     const most = low === undefined ? never : rankOf(low.step)
     const hasRoom = ({ step }: Task): boolean =>
       step.zxid === undefined
@@ -85,7 +86,8 @@ export function newOptions(
     if (best !== undefined) yield best
     const isNear = (task: Task) => areRelated(task.step, first.step)
     const hidden = hiddenSteps().filter(hasRoom)
-    const [near, far] = [hidden.filter(isNear), hidden.filter((task) => !isNear(task))]
+    const near = hidden.filter(isNear)
+    const far = hidden.filter((task) => !isNear(task))
     if (Math.max(near.length, far.length) > breadth) leavesOut()
     yield* next.filter((task) => task !== best && isNear(task))
     yield* near.slice(0, breadth)

@@ -110,7 +110,8 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     const { kind, after, zxid = 0, watches, isWrite, session } = task.step
     if (kind !== "look" || after > options.frontier() || zxid > tree.now.zxid || watches.length > 0) return false
     if (isWrite && (plan.sessionOf(session).hidden.next?.item.step.sent ?? after) < after) return false
-    const [mark, length] = [trail.mark(), placed.length]
+    const mark = trail.mark()
+    const length = placed.length
     let { lessons } = tree.now
     for (const fits of triesOf(task)) {
       if (fits && lessons === tree.now.lessons) return true

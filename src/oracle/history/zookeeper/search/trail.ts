@@ -22,7 +22,8 @@ export function newTrail(): Trail {
   return {
     set,
     toggle(feature, value) {
-      const [low, high] = [value | 0, (value / 2 ** 32) | 0]
+      const low = value | 0
+      const high = (value / 2 ** 32) | 0
       set(print, "low", print.low ^ mixed(mixed(mixed(1, feature), low), high))
       set(print, "high", print.high ^ mixed(mixed(mixed(2, high), low), feature))
     },

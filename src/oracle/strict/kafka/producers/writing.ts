@@ -77,6 +77,7 @@ export function* produce(at: Transactor, count: number): Steps {
 /** In the first protocol, a write that comes before its transaction or after it. */
 export function* produceUnadded(at: Transactor): Steps {
   if (at.producer.open?.partitions.has(at.partition) === true) return
-  const [rule, exactly] = [rules["writes-need-an-added-partition"], rules["misplaced-requests-have-an-invalid-state"]]
+  const rule = rules["writes-need-an-added-partition"]
+  const exactly = rules["misplaced-requests-have-an-invalid-state"]
   yield* sendBatch(at, at.producer.session, 1, refusal(rule, exactly, "INVALID_TXN_STATE", "TRANSACTION_ABORTABLE"))
 }

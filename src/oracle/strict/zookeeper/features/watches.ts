@@ -65,7 +65,8 @@ export const watches: Feature<State, Offer> = {
       1,
       { f: anyRead, place: anyPlace },
       function* (state, session, { client, f, place }) {
-        const [owner, path] = [(client + 1) % 3, pathFor(treeOf(state), "create", place)]
+        const owner = (client + 1) % 3
+        const path = pathFor(treeOf(state), "create", place)
         yield* write(state, yield* sessionOf(state, owner), { ...partAt(state, "create", path), ephemeral: true })
         yield* watch(state, session, f, f === "children" ? parentOf(path) : path)
         yield* close(state, owner)

@@ -37,10 +37,8 @@ export interface Clients {
 export function startClients(stage: Stage, seed: number, isOver: () => boolean): Clients {
   const { partitions, uses, connect } = stage
   const [plain, first, second, output] = partitions
-  const [mixed, inputs] = [
-    [first, second],
-    [plain, first, second],
-  ]
+  const mixed = [first, second]
+  const inputs = [plain, first, second]
   const producers: TransactionalProducer[] = []
   const groups = new Map<Group, readonly Partition[]>()
   let count = 0

@@ -12,7 +12,8 @@ type Pair = readonly [TransactionalProducer, TransactionalProducer]
 
 /** Two producers with one transactional id. They take turns, and each one fences the other. */
 export async function runTransactions([first, second]: Pair, work: Work): Promise<void> {
-  let [producer, successor] = [first, second]
+  let producer = first
+  let successor = second
 
   await repeat(work, steps, async ({ batches, ending }) => {
     if (!producer.isReady && !(await producer.init())) return false
@@ -26,7 +27,8 @@ export async function runTransactions([first, second]: Pair, work: Work): Promis
     }
 
     const replaced = producer
-    ;[producer, successor] = [successor, replaced]
+    producer = successor
+    successor = replaced
     if (!(await producer.init())) return false
     if (ending === "get fenced") {
       await replaced.produce(pick(work.partitions, 0), 1)

@@ -56,7 +56,8 @@ function firmRecordsOf({ log, strays, batches }: Partition): readonly Entry[] {
     const { durability, claimed, values, place } = batch
     if (durability === undefined || claimed === undefined) continue
     for (const [index, value] of values.entries()) {
-      const [offset, key] = [claimed + index, `${claimed + index} ${value}`]
+      const offset = claimed + index
+      const key = `${claimed + index} ${value}`
       if (!strays.has(key) && log.entries.get(offset)?.value !== value)
         unread.set(key, { ...newEntry(offset, value, place), batch })
     }

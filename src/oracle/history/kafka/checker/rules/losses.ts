@@ -76,7 +76,8 @@ export function checkFinalReads(log: SortedLog, isDense: boolean): void {
     }
     const mark = isDense ? log.marks.find(({ offset, by }) => offset >= from && isKnown(by)) : undefined
     if (mark === undefined) continue
-    const [matters, allowed] = [[mark.by, last.by], `a record at offset ${from}`]
+    const matters = [mark.by, last.by]
+    const allowed = `a record at offset ${from}`
     blames.add({
       property: "consumers-read-what-stays",
       part: partition.name,

@@ -36,10 +36,8 @@ export function checkMemberStarts(
   { commits }: Offsets,
 ): void {
   // Only with read_committed does every client wait for the markers of a transaction's offsets.
-  const [ofAll, ofPlain] = [
-    newestBefore(commits),
-    newestBefore(commits.filter(({ transaction }) => transaction === undefined)),
-  ]
+  const ofAll = newestBefore(commits)
+  const ofPlain = newestBefore(commits.filter(({ transaction }) => transaction === undefined))
   const byOffset = commits.toSorted((a, b) => a.offset - b.offset)
   let isBlamed = false
   for (const start of starts) {
@@ -54,15 +52,14 @@ export function checkMemberStarts(
     const fitting = byOffset.slice(...limits.map((limit) => firstIndex(byOffset, (one) => one.offset > limit)))
     const goesOn = given.kept !== undefined && given.kept > limits[0] && given.kept <= offset
     const possible = isBlamed || goesOn || fitting.some(mayApply) ? [] : byOffset.filter(mayApply)
-    const [lowest, highest] = [possible[0], possible.at(-1)]
+    const lowest = possible[0]
+    const highest = possible.at(-1)
     if ([lowest, highest].some((one) => one !== undefined && !isInLog(log, one.offset, given.by[0]))) continue
     start.isJudged = true
     if (lowest === undefined) continue
     isBlamed = true
-    const [matters, allowed] = [
-      [newest.by, given.by, by],
-      `records from offset ${newest.offset} on, which its group has committed`,
-    ]
+    const matters = [newest.by, given.by, by]
+    const allowed = `records from offset ${newest.offset} on, which its group has committed`
     const skipped = firstIn(owed, newest.offset, offset)
     log.blames.add(
       skipped === undefined

@@ -25,7 +25,8 @@ export const owedTo = ({ all, visible }: SortedLog, isolation: Isolation): reado
 
 /** The index of the first item that fits, or the length. All items after it must fit too. */
 export function firstIndex<T>(items: readonly T[], fits: (item: T) => boolean): number {
-  let [low, high] = [0, items.length]
+  let low = 0
+  let high = items.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (fits(items[middle] as T)) high = middle

@@ -54,7 +54,9 @@ function generationOf(
   round: Answer<Round>,
   members: readonly Joiner[],
 ): Pick<ClassicGroup, "phase" | "generation" | "leader" | "protocol" | "members"> | undefined {
-  const [generation, leader, protocol] = [single(round.generations), single(round.leaders), single(round.protocols)]
+  const generation = single(round.generations)
+  const leader = single(round.leaders)
+  const protocol = single(round.protocols)
   if (generation === undefined || leader === undefined || protocol === undefined || round.othersAlerted === false)
     return undefined
   if (!commonProtocols(members).includes(protocol)) return undefined

@@ -40,7 +40,8 @@ function* zombieCommit(
   yield* refusedCommit(state, request, expect, ` in epoch ${epoch}`)
 }
 
-const [fenced, unknown] = [rules["wrong-epochs-are-fenced"], rules["former-consumers-are-unknown"]]
+const fenced = rules["wrong-epochs-are-fenced"]
+const unknown = rules["former-consumers-are-unknown"]
 
 const inFuture = (member: Consumer): Consumer => ({ ...member, epoch: Math.min(member.epoch + 100, 2 ** 31 - 1) })
 

@@ -34,7 +34,9 @@ const ofTransactions = { "transactions.producers": prefix, "transactions.inputs"
 export const clusterFitting: TraceFitting = {
   sizes: ["kafka.brokers", "kafka.topics.orders.replicationFactor", "transactions.application"],
   narrowings: {
-    ...{ ...ofTiming, ...ofZooKeeper, ...ofTransactions },
+    ...ofTiming,
+    ...ofZooKeeper,
+    ...ofTransactions,
     "kafka.clients": atMost,
     "kafka.acks": subset,
     "kafka.produceRequests": atMost,

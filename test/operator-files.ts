@@ -52,7 +52,9 @@ export function kraftNodes(roles: readonly string[], variables: (id: number) => 
     roles.map((role, at) => [
       `n${at + 1}`,
       service(`apache/kafka:${release}`, {
-        ...{ KAFKA_NODE_ID: at + 1, KAFKA_PROCESS_ROLES: role, KAFKA_CONTROLLER_QUORUM_VOTERS: voters.join() },
+        KAFKA_NODE_ID: at + 1,
+        KAFKA_PROCESS_ROLES: role,
+        KAFKA_CONTROLLER_QUORUM_VOTERS: voters.join(),
         ...variables(at + 1),
       }),
     ]),

@@ -52,7 +52,9 @@ export const store = system({
       spends?: string,
     ) =>
       action<Store, { node: number }>(name, {
-        ...{ kind, choices, ...(spends && { spends }) },
+        kind,
+        choices,
+        ...(spends && { spends }),
         guard: (state, { node }) => may(state.nodes[node] as Node, state),
         effect: (draft, { node }) =>
           void Object.assign(draft.nodes[node] as Node, change(draft.nodes[node] as Node, draft)),
@@ -172,8 +174,13 @@ export function storeRoot(): string {
 export const storeText = (keys: object = {}): string =>
   JSON.stringify(
     {
-      ...{ model: "store", about: "A store", otherBudgets: 2, run: { runs: 120 } },
-      ...{ knownDefects: ["forgotten-epoch"], allowedLosses: { wipes: ["values-stay"] }, ...keys },
+      model: "store",
+      about: "A store",
+      otherBudgets: 2,
+      run: { runs: 120 },
+      knownDefects: ["forgotten-epoch"],
+      allowedLosses: { wipes: ["values-stay"] },
+      ...keys,
     },
     null,
     1,

@@ -75,7 +75,11 @@ export function parseOptions(args: readonly string[]): Options {
   }
 
   return {
-    ...{ command, targets: [target, ...others], mode, profile, out },
+    command,
+    targets: [target, ...others],
+    mode,
+    profile,
+    out,
     minutes: whole("minutes", 1, 10_000) ?? 10,
     seed: whole("seed", 0, 2 ** 30) ?? Date.now() % 2 ** 30,
     episodes: whole("episodes", 1, 10_000) ?? 10_000,

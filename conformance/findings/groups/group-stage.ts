@@ -73,7 +73,9 @@ export async function startGroupStages(attempt: Pick<Attempt, "release" | "class
     )
     const sees = (event: string) => until(`${name}: ${event}`, () => events.some((one) => one.startsWith(event)))
     return {
-      ...{ owned, events, sees },
+      owned,
+      events,
+      sees,
       set: (flag) => tell(`set ${flag}`),
       clear: (flag) => tell(`clear ${flag}`),
       owns: (count) => until(`${name} to own ${count}`, () => owned.size === count),

@@ -61,7 +61,9 @@ export function checkJson(
     directedRuns: searched?.report.directedRuns ?? 0,
     unused: unused ?? null,
     knownDefects: met.map(({ id, says, settings, violation }, index) => ({
-      ...{ id, says, settings },
+      id,
+      says,
+      settings,
       ...violationJson(violation, defectFiles[index]),
       ...partOf(violation.property),
     })),

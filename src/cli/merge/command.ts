@@ -42,8 +42,14 @@ function mergeShards(files: readonly string[], own: CheckRequest, extension: Ext
   const request: CheckRequest = {
     ...own,
     reports: files,
-    ...{ scenarios: [source.file], overrides: setOptions(source.set), run: source.run },
-    ...{ properties: property ?? undefined, goal: goal ?? undefined, deadlock, strict, isEndless },
+    scenarios: [source.file],
+    overrides: setOptions(source.set),
+    run: source.run,
+    properties: property ?? undefined,
+    goal: goal ?? undefined,
+    deadlock,
+    strict,
+    isEndless,
   }
   const scenario = scenarioOf(parseText(source.text, source.file), systems, request.overrides, root)
   if (modelDigest(scenario) !== model)

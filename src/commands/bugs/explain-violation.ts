@@ -58,8 +58,12 @@ function isHarmless(
   if (property === undefined) return false
   const plain = (some: readonly Step[] = []) => some as TraceData["steps"]
   const data = {
-    ...{ property: name, model: system.name, config: config as Record<string, unknown> },
-    ...{ steps: plain(steps), healing: plain(healing), loop: plain(loop) },
+    property: name,
+    model: system.name,
+    config: config as Record<string, unknown>,
+    steps: plain(steps),
+    healing: plain(healing),
+    loop: plain(loop),
   }
   const trace = { file: "", notes: [], system, data, property, overrides: corrected }
   const model = system.model(changed)

@@ -38,8 +38,11 @@ export function runEngine(given: Scenario, running: Running, more: ExploreOption
   const saving = savingIn(host, request)
   const crew = newRunCrew(host, request, {
     ...referToSystem(given.system),
-    ...{ config: given.config, isWatched: model !== given.model },
-    ...{ properties: properties.map(({ name }) => name), allowedLosses, goal },
+    config: given.config,
+    isWatched: model !== given.model,
+    properties: properties.map(({ name }) => name),
+    allowedLosses,
+    goal,
   })
   const { runs, depth, seed } = settings
   const strategy = settings.strategy === "mixed" ? undefined : settings.strategy
@@ -83,7 +86,13 @@ function searchAll(
         properties,
         defined<ExhaustiveOptions>({
           ...watch,
-          ...{ depth, maxStates, all, verify, symmetry, crew, checkpoint: place },
+          depth,
+          maxStates,
+          all,
+          verify,
+          symmetry,
+          crew,
+          checkpoint: place,
           memoryLeft: (needed) => bytesLeft(host, request, needed),
           of: identityOf(scenario, place?.load === undefined || file === undefined ? undefined : savedIn(host, file)),
         }),

@@ -20,7 +20,9 @@ export function runMixed(scenario: Scenario, { host, settings, request, watch, s
   host.prepareRuns?.()
   const crew = newJobCrew(host, request, plan)
   const searched = searchBy(plan, watch, {
-    ...{ crew, shard, results: shards?.results },
+    crew,
+    shard,
+    results: shards?.results,
     onViolation(property, { runs, broken }) {
       watch.end()
       const how = broken?.trace === undefined ? `after ${counted(runs, "run")}` : `by the stored trace ${broken.trace}`
@@ -32,7 +34,10 @@ export function runMixed(scenario: Scenario, { host, settings, request, watch, s
   return {
     scenario:
       counterexample === undefined ? scenario : withConfig(scenario, counterexample.config, counterexample.model),
-    ...{ changed: counterexample?.settings ?? [], properties, report, searched },
+    changed: counterexample?.settings ?? [],
+    properties,
+    report,
+    searched,
     ...(goal === undefined && { met }),
     workers: crew?.close() ?? 1,
   }

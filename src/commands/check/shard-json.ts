@@ -26,9 +26,16 @@ const ofAnyTally = {
 }
 
 const runTally = z.object({
-  ...{ ...ofAnyTally, from: count, to: count, runs: count, depth: count },
+  ...ofAnyTally,
+  from: count,
+  to: count,
+  runs: count,
+  depth: count,
   healed: z.object({ runs: count, steps: count }),
-  ...{ taken: counts, tried: names, possible: names, reached: counts },
+  taken: counts,
+  tried: names,
+  possible: names,
+  reached: counts,
 })
 
 /** Of the strategy `mixed`. The checksum shows that this version wrote it. */
@@ -120,14 +127,12 @@ export function shardJson(
       ...(module && { module: module.digest }),
       model: modelDigest(scenario),
       ...settings,
-      ...{
-        seed: report.seed,
-        property: properties ?? null,
-        goal: goal ?? null,
-        deadlock,
-        strict,
-        endless: isEndless && searched !== undefined,
-      },
+      seed: report.seed,
+      property: properties ?? null,
+      goal: goal ?? null,
+      deadlock,
+      strict,
+      endless: isEndless && searched !== undefined,
     },
     stopped: stopped ?? null,
     tally: { ...tally, states: states && Buffer.from(states.buffer).toString("base64") },

@@ -29,8 +29,17 @@ export function shrinkTrace(
       `--shrink: expected a counterexample, but ${file} violates no property. Replay it without --shrink to see what it does`,
     )
   const plan: Plan = {
-    ...{ system, config, propertyNames: [property.name], variations: [], knownDefects: [], allowedLosses: {} },
-    ...{ seed: 1, runs: 0, depth: undefined, isEndless: false, insistsOnGoals: false },
+    system,
+    config,
+    propertyNames: [property.name],
+    variations: [],
+    knownDefects: [],
+    allowedLosses: {},
+    seed: 1,
+    runs: 0,
+    depth: undefined,
+    isEndless: false,
+    insistsOnGoals: false,
   }
   const subjects = newSubjects(plan)
   const judging = { subjects, knownDefects: [], shouldStop }

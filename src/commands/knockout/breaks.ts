@@ -68,7 +68,10 @@ function randomBreaks(
     const report = explore(model, left, {
       ...watch,
       ...shrinking,
-      ...{ shouldStop, runs, depth, seed },
+      shouldStop,
+      runs,
+      depth,
+      seed,
       ...(strategy === undefined ? {} : { strategy }),
       ...(healEvery === undefined ? {} : { healEvery }),
     })

@@ -130,7 +130,11 @@ export function summaryOf(layout: Layout, settings: TopicSettings): Cluster {
   const brokers = brokersOf(layout)
   const racks = brokers.flatMap(({ rack }) => rack ?? [])
   return {
-    ...{ brokers: brokers.length, replicationFactor, minInsyncReplicas, uncleanElection, metadata },
+    brokers: brokers.length,
+    replicationFactor,
+    minInsyncReplicas,
+    uncleanElection,
+    metadata,
     ...(profiles && { profiles }),
     ...(racks.length > 0 && { racks }),
   }

@@ -87,7 +87,11 @@ export function newRunCounter<S extends object>(
 
   function tally({ from, to }: RunRange, broken?: string): RunTally {
     return {
-      ...{ from, to, runs, steps, depth },
+      from,
+      to,
+      runs,
+      steps,
+      depth,
       healed: { runs: healedRuns, steps: healedSteps },
       taken: Array.from(taken.values(), ({ times }) => times),
       tried: [...tried].sort(),

@@ -188,8 +188,15 @@ function initialMetadata(kafka: Kafka, hasElr: boolean): Metadata {
   const topics = initialTopics(kafka)
   const partition = (replicas: readonly number[]) => ({
     replicas,
-    ...{ adding: [], removing: [], isr: replicas, elr: [], lastLeader: hasElr ? (replicas[0] ?? null) : null },
-    ...{ leader: null, leaderEpoch: 0, partitionEpoch: 0, isRecovering: false },
+    adding: [],
+    removing: [],
+    isr: replicas,
+    elr: [],
+    lastLeader: hasElr ? (replicas[0] ?? null) : null,
+    leader: null,
+    leaderEpoch: 0,
+    partitionEpoch: 0,
+    isRecovering: false,
   })
   return {
     brokers: {},

@@ -120,7 +120,12 @@ export function openCluster(
   const state: Draft<OpenState> = {
     // No object may stand in two places.
     ...JSON.parse(booted ?? JSON.stringify(coldStart(config, kafka, voters))),
-    ...{ producers: {}, members: {}, coordinators: {}, calls: {}, slowReads: {}, outbox: [] },
+    producers: {},
+    members: {},
+    coordinators: {},
+    calls: {},
+    slowReads: {},
+    outbox: [],
     issued: { transactions: 0, producerIds: 0 },
     budgets: Object.fromEntries(unlimited.map((name) => [name, Number.POSITIVE_INFINITY])),
     history: emptyHistory(),

@@ -93,9 +93,29 @@ export type RunEvent<Kind extends EventKind> = Stamped<EventData[Kind]>
 export type Events = EventsOf<EventData>
 
 export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
-  ...{ input: [], fed: [], output: [], removal: [], cleaned: [], report: [], work: [] },
-  ...{ use: [], fetch: [], latest: [], commit: [], error: [], start: [], up: [], exit: [] },
-  ...{ fault: [], recovery: [], skip: [], calm: [], expiry: [], note: [], mishap: [], end: [] },
+  input: [],
+  fed: [],
+  output: [],
+  removal: [],
+  cleaned: [],
+  report: [],
+  work: [],
+  use: [],
+  fetch: [],
+  latest: [],
+  commit: [],
+  error: [],
+  start: [],
+  up: [],
+  exit: [],
+  fault: [],
+  recovery: [],
+  skip: [],
+  calm: [],
+  expiry: [],
+  note: [],
+  mishap: [],
+  end: [],
 })
 
 export const used = ({ use }: Events, how: EventData["use"]["how"]): readonly string[] =>

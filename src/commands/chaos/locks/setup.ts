@@ -57,8 +57,17 @@ export const lockDataOptions = optionsSchema
 /** All options of the library. */
 export const lockOptionsSchema = optionsSchema
   .pick({
-    ...{ env: true, beforeRun: true, keepGoing: true, runs: true, budget: true, seed: true, parallel: true },
-    ...{ logs: true, onFailure: true, onProgress: true, shouldStop: true },
+    env: true,
+    beforeRun: true,
+    keepGoing: true,
+    runs: true,
+    budget: true,
+    seed: true,
+    parallel: true,
+    logs: true,
+    onFailure: true,
+    onProgress: true,
+    shouldStop: true,
   })
   .extend({
     ...lockDataOptions.shape,

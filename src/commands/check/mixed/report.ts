@@ -124,7 +124,12 @@ export function randomReportOf(
     .filter(({ kind }) => kind === "sometimes")
     .map(({ name }) => [name, judged[name] ?? 0] as const)
   const report = randomReport(properties, { seed, statesSeenMax }, violation, {
-    ...{ runs, steps, depth, isStopped, distinct: states.count(), isFull: states.isFull() },
+    runs,
+    steps,
+    depth,
+    isStopped,
+    distinct: states.count(),
+    isFull: states.isFull(),
     reached: new Map(goals.filter(([, times]) => times > 0)),
     coverage: { ...actionsIn(tally, own), goals: Object.fromEntries(goals), healed },
   })

@@ -73,8 +73,20 @@ export function planOf(scenario: Scenario, options: Omit<SearchOptions, "propert
   // A user who asks for fewer runs than usual wants a quick answer.
   const withoutTraces = runs < (run.runs ?? usualRuns) ? "all" : []
   return {
-    ...{ system, config, variations, knownDefects, unexcusedDefects, allowedLosses, propertyNames },
-    ...{ runs, seed, depth, isEndless, insistsOnGoals, tracesMaySet, withoutTraces },
+    system,
+    config,
+    variations,
+    knownDefects,
+    unexcusedDefects,
+    allowedLosses,
+    propertyNames,
+    runs,
+    seed,
+    depth,
+    isEndless,
+    insistsOnGoals,
+    tracesMaySet,
+    withoutTraces,
     chosenRules: scenario.chosen?.rules ?? [],
   }
 }

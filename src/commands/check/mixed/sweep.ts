@@ -112,7 +112,10 @@ export function newSweep(plan: Plan, subjects: Subjects, of: "faults" | "quorum"
       complete: searched.filter(({ isComplete }) => isComplete).length,
       states: searched.reduce((sum, { states }) => sum + states, 0),
       atLeast: cut.length === 0 ? null : { steps: least("steps"), states: least("states") },
-      ...{ kinds, pairsOf: covered(2), triplesOf: covered(3), about: stages[0]?.about ?? null },
+      kinds,
+      pairsOf: covered(2),
+      triplesOf: covered(3),
+      about: stages[0]?.about ?? null,
       ...(of === "quorum" && { singlesOf: covered(1) }),
       prompt: promptIn(searched.map(({ number }) => stages[number % stages.length] as Stage)),
     }
@@ -149,7 +152,9 @@ function stagesIn(
 ): readonly Stage[] {
   const allowed = budgetsIn(plan.config)
   const stage = {
-    ...{ drawn, about, actions },
+    drawn,
+    about,
+    actions,
     kinds: Object.keys(spendable(withOnly(subject, actions))).filter((name) => !(name in work)),
     work: Object.fromEntries(Object.entries(work).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)])),
   }

@@ -53,8 +53,19 @@ export interface NumberedFinding extends Finding {
 }
 
 export const nothing: SearchTally = {
-  ...{ runs: 0, steps: 0, depth: 0, healed: { runs: 0, steps: 0 } },
-  ...{ taken: {}, spent: {}, possible: {}, judged: {}, homes: {}, clusters: {}, cells: [], met: {}, broken: null },
+  runs: 0,
+  steps: 0,
+  depth: 0,
+  healed: { runs: 0, steps: 0 },
+  taken: {},
+  spent: {},
+  possible: {},
+  judged: {},
+  homes: {},
+  clusters: {},
+  cells: [],
+  met: {},
+  broken: null,
 }
 
 export function sum(a: SearchTally, b: SearchTally): SearchTally {
@@ -101,7 +112,12 @@ export function tallyOfRuns({ model, properties }: Subject, variation: Variation
   const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))
   const tried = model.actions.filter(({ name }) => made.tried.includes(name))
   return {
-    ...{ ...nothing, runs, steps, depth, healed, clusters: { [variation.drawn.join()]: runs } },
+    ...nothing,
+    runs,
+    steps,
+    depth,
+    healed,
+    clusters: { [variation.drawn.join()]: runs },
     taken,
     spent: spentBy(model, taken),
     possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),

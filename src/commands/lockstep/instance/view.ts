@@ -49,7 +49,12 @@ export function partitionViews(
     const records = (broker: BrokerId): readonly number[] =>
       state.replicas[replicaName(broker, partition)]?.log.flatMap((entry) => entry?.value ?? []) ?? []
     return {
-      ...{ leader, epoch, isr: sorted(isr), replicas, adding: sorted(adding), removing: sorted(removing) },
+      leader,
+      epoch,
+      isr: sorted(isr),
+      replicas,
+      adding: sorted(adding),
+      removing: sorted(removing),
       elr: sorted(elr),
       logs: Object.fromEntries(replicas.filter(answers).map((broker) => [broker, records(broker)])),
       end: stored && leader !== null && answers(leader) ? endAt(viewed, state, leader, stored) : null,

@@ -8,8 +8,15 @@ export type Changes = Readonly<Record<string, readonly Partial<PartitionView>[] 
 
 /** A new partition is stored as a change of this one. */
 const blank: PartitionView = {
-  ...{ leader: null, epoch: 0, isr: [], replicas: [] },
-  ...{ adding: [], removing: [], elr: [], logs: {}, end: null },
+  leader: null,
+  epoch: 0,
+  isr: [],
+  replicas: [],
+  adding: [],
+  removing: [],
+  elr: [],
+  logs: {},
+  end: null,
 }
 
 /** The entry of a topic, even if its name is one that every object has, such as `constructor`. */

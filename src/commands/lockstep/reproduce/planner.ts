@@ -83,7 +83,9 @@ function planWith(
 ): Plan | Obstacle {
   return (
     unplayable(setting.cluster, cues) ?? {
-      ...{ cluster: setting.cluster, cues, symptom },
+      cluster: setting.cluster,
+      cues,
+      symptom,
       along(rounds) {
         const again = rehearse(setting, events, rounds)
         return again.symptom && again.cues

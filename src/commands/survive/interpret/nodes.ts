@@ -27,7 +27,10 @@ const isPersonal = ({ name }: Setting): boolean => /^(node\.id|broker\.id|broker
 
 /** A process that the input does not describe, and that is taken to be configured as another one. */
 export const nodeLike = (model: KafkaNode | undefined, id: number, roles: Partial<KafkaNode> = {}): KafkaNode => ({
-  ...{ id, isBroker: true, isController: false, ephemeral: model?.ephemeral },
+  id,
+  isBroker: true,
+  isController: false,
+  ephemeral: model?.ephemeral,
   settings: model?.settings.filter((setting) => !isPersonal(setting)) ?? [],
   ...roles,
 })

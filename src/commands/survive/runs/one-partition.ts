@@ -16,8 +16,13 @@ export type Modelled = Omit<Cluster, "brokers" | "racks">
 const plenty = 100
 
 const anything = {
-  ...{ brokerCrashes: plenty, controlledShutdowns: plenty, lostDisks: plenty, lostTails: plenty },
-  ...{ records: plenty, topicsCreated: plenty, cuts: plenty },
+  brokerCrashes: plenty,
+  controlledShutdowns: plenty,
+  lostDisks: plenty,
+  lostTails: plenty,
+  records: plenty,
+  topicsCreated: plenty,
+  cuts: plenty,
 }
 
 const drivers = new Map<string, Driver>()

@@ -88,7 +88,8 @@ export function creationAfter(run: Run, settings: TopicSettings): Creation {
   ).length
   const replicationFactor = Math.min(settings.replicationFactor, modelledMost)
   const driver = driverOf({
-    ...{ ...settings, replicationFactor },
+    ...settings,
+    replicationFactor,
     metadata: run.driver.hasZooKeeper ? { kind: "zookeeper", servers: 1 } : layout.metadata,
     ...(layout.profiles && { profiles: layout.profiles }),
   })

@@ -45,7 +45,9 @@ export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = f
   const { copies, minInsyncReplicas, uncleanElection } = placement
   const metadata = quorumFor(layout, needsEnsemble)
   const driver = driverOf({
-    ...{ replicationFactor: copies.length, minInsyncReplicas, uncleanElection },
+    replicationFactor: copies.length,
+    minInsyncReplicas,
+    uncleanElection,
     metadata,
     ...(layout.profiles && { profiles: layout.profiles }),
   })

@@ -5,8 +5,21 @@ import type { Visit } from "./visit.ts"
 
 /** The first level of `metadata.version` in each release. Source: `MetadataVersion` of Kafka 3.9 and 4.4. */
 const firstLevels = {
-  ...{ "3.0": 1, "3.1": 2, "3.2": 3, "3.3": 4, "3.4": 8, "3.5": 9, "3.6": 12, "3.7": 15, "3.8": 20, "3.9": 21 },
-  ...{ "4.0": 22, "4.1": 26, "4.2": 28, "4.3": 30, "4.4": 31 },
+  "3.0": 1,
+  "3.1": 2,
+  "3.2": 3,
+  "3.3": 4,
+  "3.4": 8,
+  "3.5": 9,
+  "3.6": 12,
+  "3.7": 15,
+  "3.8": 20,
+  "3.9": 21,
+  "4.0": 22,
+  "4.1": 26,
+  "4.2": 28,
+  "4.3": 30,
+  "4.4": 31,
 }
 
 /** The release whose rules apply. No request names it, but the newest formats that a broker knows do. */

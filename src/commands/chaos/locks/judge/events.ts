@@ -35,8 +35,21 @@ export type LockEvents = EventsOf<LockData>
 export type LockEvent<Kind extends keyof LockData> = Stamped<LockData[Kind]>
 
 export const noLockEvents = (): { [Kind in keyof LockData]: LockEvent<Kind>[] } => ({
-  ...{ start: [], up: [], exit: [], note: [], mishap: [], report: [], request: [], node: [] },
-  ...{ session: [], sessionEnd: [], fault: [], recovery: [], skip: [], calm: [], lag: [] },
+  start: [],
+  up: [],
+  exit: [],
+  note: [],
+  mishap: [],
+  report: [],
+  request: [],
+  node: [],
+  session: [],
+  sessionEnd: [],
+  fault: [],
+  recovery: [],
+  skip: [],
+  calm: [],
+  lag: [],
 })
 
 /** The times by which a run is judged, in seconds. */

@@ -21,7 +21,10 @@ export function topicsOf(reading: Reading): readonly ConfiguredTopic[] {
     if (name === undefined || value === undefined) return []
     const source = { written, file, line }
     return {
-      ...{ name, file, line, replicationFactor: { name: "replication.factor", value, ...source } },
+      name,
+      file,
+      line,
+      replicationFactor: { name: "replication.factor", value, ...source },
       ...(policy && { cleanupPolicy: { name: "cleanup.policy", value: policy, ...source } }),
     }
   })

@@ -86,7 +86,11 @@ export function pods(
   const own = settings.filter(({ name }) => !/^(broker|node)\.id$/.test(name))
   const version = kind === "broker" ? values.version : undefined
   const process: Configured = {
-    ...{ kind, name: prefix.slice(0, -1) || "kafka", count, cluster: "kafka", ...placeOf(replicas ?? values.root) },
+    kind,
+    name: prefix.slice(0, -1) || "kafka",
+    count,
+    cluster: "kafka",
+    ...placeOf(replicas ?? values.root),
     ids: numbersFrom(firstId, count),
     settings: settled([...own, ...settingAt(zone, isAware ? "broker.rack" : "zone", "zone")], values.notes),
     ...(version && { version }),

@@ -64,7 +64,12 @@ function readBroker(
   const ephemeral = volumes.length === 0 ? broker : lost[0]
   const name = `${resource.name}-${id}`
   const process: Configured = {
-    ...{ kind: "broker", name, count: 1, ids: [id], cluster, ...placeOf(broker) },
+    kind: "broker",
+    name,
+    count: 1,
+    ids: [id],
+    cluster,
+    ...placeOf(broker),
     settings: settled(settings, inventory.notes),
     ...(version && { version }),
     ...(ephemeral && { ephemeral: placeOf(ephemeral) }),
@@ -112,7 +117,12 @@ function readEnsemble(resource: Resource, inventory: Inventory): void {
   const storage = root.at("spec", "storageType")
   const pods = numbersFrom(0, count).map((index) => `${name}-${index}`)
   const process: Configured = {
-    ...{ kind: "zookeeper", name, count, ids: numbersFrom(1, count), settings: [], ...placeOf(replicas ?? resource) },
+    kind: "zookeeper",
+    name,
+    count,
+    ids: numbersFrom(1, count),
+    settings: [],
+    ...placeOf(replicas ?? resource),
     hosts: [`${name}-client`, `${name}-headless`, ...pods],
     ...(storage?.text?.toLowerCase() === "ephemeral" && { ephemeral: placeOf(storage) }),
   }

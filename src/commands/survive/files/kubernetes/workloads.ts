@@ -105,7 +105,10 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
   const id = kind === "zookeeper" ? "myid" : own.some(({ name }) => name === "process.roles") ? "node.id" : "broker.id"
   const ephemeral = ephemeralOf(server, inventory)
   const process: Configured = {
-    ...{ kind, name: resource.name, count: pods.length, ...cluster },
+    kind,
+    name: resource.name,
+    count: pods.length,
+    ...cluster,
     ...placeOf(resource.root.at("spec", "replicas") ?? resource),
     settings: ids?.length === 1 ? [...own, { name: id, value: String(ids[0]), ...placeOf(container) }] : own,
     ...addressesOf(server, ids, inventory),

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import type { Property } from "../engine/index.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"

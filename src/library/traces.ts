@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import type { SearchReport } from "../commands/check/mixed/report.ts"
 import { type Model, type Property, type Report, replay, type Violation } from "../engine/index.ts"
 import { customModelPrefix, type ModelOrigin, originOf } from "../formats/spec/model-origin.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import type { Model, Property, Step, Violation } from "../engine/index.ts"
 import type { Scenario } from "../formats/spec/scenario.ts"
 import type { compactionConfig } from "../model/compaction/config.ts"

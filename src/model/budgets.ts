@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { type Action, budgetLeft } from "../engine/model.ts"
 import { invariant } from "../support/errors.ts"
 

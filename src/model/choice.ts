@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** What a value of a choice stands for, with the words that users read. */
 const meanings = {

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** The numbers of the members that one process has in its configuration, sorted. */
 export type MemberList = readonly number[]

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 const values = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
 const port = z.int().min(0).max(65535)

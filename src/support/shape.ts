@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { list, plain } from "./nearest.ts"
 import { dotted, type Path } from "./problem.ts"
 import { startCache } from "./start-cache.ts"

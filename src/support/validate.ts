@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { type ErrorCode, QuorateError } from "./errors.ts"
 import { nearest, suggestion } from "./nearest.ts"
 import { dotted, type Path, type Problem, refusal } from "./problem.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
 import { knownOptions } from "../../support/known-options.ts"
 import { suggestion } from "../../support/nearest.ts"

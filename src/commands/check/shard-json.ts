@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto"
 import { endianness } from "node:os"
-import { z } from "zod"
+import * as z from "zod"
 import { dataText } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"

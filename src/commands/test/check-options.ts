@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { seedRange } from "../../engine/check-options.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { dotted } from "../../support/problem.ts"

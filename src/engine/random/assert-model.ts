@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptions } from "../check-options.ts"
 import type { Model, Step } from "../model.ts"

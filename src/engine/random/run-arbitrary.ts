@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { EnabledStep } from "../model.ts"
 import { enabledAmong } from "../walk.ts"
 import { confirmRun, type Judged } from "./confirm-run.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { xorshift128plus, xorshift128plusFromState } from "pure-rand/generator/xorshift128plus"
 
 /** Returns the random numbers of a run, by its number. They are the same as in `fc.check`. */

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { compareVersions, hasChange, lineOf, versionText } from "./versions.ts"
 
 const span = z.strictObject({

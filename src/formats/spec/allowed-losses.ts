@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { budgetLeft, type Model, type Property, propertiesNamed, unless } from "../../engine/index.ts"
 import { suggestion } from "../../support/nearest.ts"
 import { type Path, type Problem, refusal } from "../../support/problem.ts"

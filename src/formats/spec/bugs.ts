@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { z } from "zod"
+import * as z from "zod"
 import { strategies } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { nearest } from "../../support/nearest.ts"

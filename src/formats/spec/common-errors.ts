@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
-import { z } from "zod"
+import * as z from "zod"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 

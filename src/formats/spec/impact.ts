@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** What a bug can cost, the worst first. */
 export const harms = {

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { partAt } from "../../support/validate.ts"
 import { bugSchema, outOfScopeSchema } from "./bugs.ts"
 import { profileSchema } from "./profiles.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 
 /** For each schema that applies profiles, the schema that it was made from. */
 export const plainSchemas = new WeakMap<z.ZodType, z.ZodType>()

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { isRecord } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { dotted, type Path } from "../../support/problem.ts"

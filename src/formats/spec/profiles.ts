@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
-import { z } from "zod"
+import * as z from "zod"
 import { list, nearest, suggestion } from "../../support/nearest.ts"
 import { type Problem, refusal } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"

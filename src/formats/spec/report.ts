@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** A reported incident, and the results that checking its scenario must give. */
 export const reportSchema = z.strictObject({

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join, relative } from "node:path"
-import { z } from "zod"
+import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { refusal } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"

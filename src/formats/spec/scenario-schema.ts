@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { seedRange, strategies } from "../../engine/index.ts"
 import { allowedLossesSchema } from "./allowed-losses.ts"
 import { reportSchema } from "./report.ts"

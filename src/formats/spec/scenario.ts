@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
 import { knownOptions } from "../../support/known-options.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { type Model, type Property, withWholes } from "../../engine/index.ts"
 import type { Path } from "../../support/problem.ts"
 

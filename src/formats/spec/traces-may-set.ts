@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { suggestion } from "../../support/nearest.ts"
 import { type Path, refusal } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util"
-import { z } from "zod"
+import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
 import { type Path, type Problem, refusal } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** A release by its number, as Kafka has them: `0.10.2.0`, `2.1.0`. */
 export const versionText = z.string().regex(/^\d+(\.\d+){1,3}$/, "the number of a release, such as 2.1.0")

@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import { z } from "zod"
+import * as z from "zod"
 import { isObject, sameData } from "../../engine/data.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"

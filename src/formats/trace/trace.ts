@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { reportSchema } from "../spec/report.ts"
 
 /** The baseline of the traces that this version writes. */

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { most } from "../budgets.ts"
 import { upTo } from "../up-to.ts"
 import { brokerProcess, clientProcess } from "./names.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../choice.ts"
 import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"

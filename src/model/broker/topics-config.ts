@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** A whole number in a configuration, with its limits and its default. */
 export const count = (least: number, most: number, standard: number, about: string) =>

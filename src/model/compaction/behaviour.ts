@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../choice.ts"
 
 /** The rules of one replica's log cleaner. */

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { clientsBehaviour } from "../broker/behaviour/clients.ts"
 import { brokersAndClients } from "../broker/config.ts"
 import { count } from "../broker/topics-config.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { brokersAndClients } from "../broker/config.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"

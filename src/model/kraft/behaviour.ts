@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../choice.ts"
 import { newMembersConfig } from "../member-lists.ts"
 import { quorumBehaviour } from "./quorum/behaviour.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { inFlight, processesOf, sharedBudgets, start } from "../broker/cluster-config.ts"
 import { brokersAndClients, mistakesInTopics, shutdownOrder } from "../broker/index.ts"
 import { most, optionalBudget } from "../budgets.ts"

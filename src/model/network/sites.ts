@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { z } from "zod"
+import * as z from "zod"
 import { type Action, action } from "../../engine/model.ts"
 import { affords, spend } from "../budgets.ts"
 import { breakLink, type Networked, type NetworkFaults } from "./faults.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { changed, type Model } from "../../engine/index.ts"
 import type { Networked } from "./faults.ts"
 import { withLate } from "./late.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { fixedInKraft } from "../broker/behaviour/fixed-in-kraft.ts"
 import { brokersAndClients, type Kafka } from "../broker/config.ts"
 import { administrationSettings } from "./behaviour/administration.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { newMembersConfig } from "../member-lists.ts"
 import { mistakesInSites, sitesConfig } from "../network/sites.ts"
 import { zooKeeperBehaviour } from "./behaviour/index.ts"

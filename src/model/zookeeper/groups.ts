@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { upTo } from "../up-to.ts"
 import type { Seat } from "./state.ts"
 

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import type { Checker, Surroundings } from "./checker.ts"
 import type { Events } from "./read/event-reader.ts"
 import type { HistoryEvent, Operation } from "./read/line.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { checkOptions } from "../../../support/validate.ts"
 import { inPlaceholders, optionError } from "../options/conflicts.ts"
 import { optionsSchema } from "../options/schema.ts"

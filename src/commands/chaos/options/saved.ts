@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { readText } from "../../../support/file.ts"
 import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText } from "../../../support/yaml/document.ts"

@@ -1,5 +1,5 @@
 import { isRegExp, isUint8Array } from "node:util/types"
-import { z } from "zod"
+import * as z from "zod"
 import { apis } from "../../../wire/kafka/messages.ts"
 import { faultLabel, faultNames, propertyNames } from "../catalogue.ts"
 import { dependencyTrigger } from "../plans.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { faultKinds } from "../catalogue.ts"
 import { type Events, used } from "../judge/events.ts"
 import { isDependency, isOfRecord, isOfRequest, lackOf } from "../plans.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Job } from "../core/outcome.ts"
 import { faultPlans } from "../plans.ts"
 import type { Played } from "../run/play.ts"

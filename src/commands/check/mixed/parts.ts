@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
 import { bitsOf, type Chance, chanceOf, type Focus, type Strategy } from "../../../engine/index.ts"
 import type { Corpus } from "./corpus.ts"

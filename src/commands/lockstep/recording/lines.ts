@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 export const tapeFormat = "quorate-tape/1"
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
-import type { z } from "zod"
+import type * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { readText } from "../../../support/file.ts"
 import { dotted, refusal } from "../../../support/problem.ts"

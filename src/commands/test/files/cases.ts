@@ -1,5 +1,5 @@
 import { stringify } from "yaml"
-import { z } from "zod"
+import * as z from "zod"
 import { readText } from "../../../support/file.ts"
 import { printable } from "../../../support/printable.ts"
 import { refusal } from "../../../support/problem.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { callsOf } from "../../../oracle/strict/core/cases.ts"
 import { type Call, type Command, commandsOf } from "../../../oracle/strict/core/feature.ts"
 import { nearest } from "../../../support/nearest.ts"

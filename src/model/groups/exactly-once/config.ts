@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { most } from "../../budgets.ts"
 import { choice } from "../../choice.ts"
 import { transactionsSection } from "../../transactions/config.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 const upTo = (most: number, standard: number, about: string) =>
   z.number().int().min(1).max(most).default(standard).describe(about)

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../choice.ts"
 
 const limit = (about: string) => z.int().min(0).max(9).default(0).describe(about)

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../choice.ts"
 
 const count = (most: number) => z.int().min(0).max(most)

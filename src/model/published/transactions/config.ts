@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../choice.ts"
 
 const count = z.int().min(1).max(6).default(2)

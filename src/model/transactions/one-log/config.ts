@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { brokersAndClients } from "../../broker/config.ts"
 import { count } from "../../broker/topics-config.ts"
 import { most } from "../../budgets.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { count } from "../../broker/topics-config.ts"
 import { optionalBudget } from "../../budgets.ts"
 import { choice } from "../../choice.ts"

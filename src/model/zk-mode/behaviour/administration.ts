@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 const setting = (about: string) => z.boolean().optional().describe(about)
 

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../choice.ts"
 import { groupOptions } from "../groups.ts"
 import { diskBehaviour } from "./disk.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../choice.ts"
 
 /** How the levels `zab` and `server` serve sessions, and how much of their history servers keep at hand. */

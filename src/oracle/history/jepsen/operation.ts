@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { dotted } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"
 import { check } from "../../../support/validate.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { count } from "../read/event-fields.ts"
 
 const off = (description: string) => z.boolean().default(false).meta({ description })

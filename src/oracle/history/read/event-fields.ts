@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** A name or a number, which are the same here: process 1 is process "1". */
 export const label = z.union([z.string(), z.int()]).transform(String)

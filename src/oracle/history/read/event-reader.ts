@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { nearest, suggestion } from "../../../support/nearest.ts"
 import { common, label, type Operations } from "./event-fields.ts"
 import { newFieldReader } from "./field-reader.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { parsedFields } from "./fields.ts"
 import { badHistory, type History } from "./history.ts"
 import { type Misfit, without } from "./misfit.ts"

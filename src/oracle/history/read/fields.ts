@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { isMap } from "../../../support/text.ts"
 import { correctionFor } from "./lenient.ts"
 import { type Misfit, misfit } from "./misfit.ts"

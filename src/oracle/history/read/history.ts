@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { cut } from "../../../support/text.ts"
 import { parsedFields } from "./fields.ts"

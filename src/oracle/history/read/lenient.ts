@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { itemAt, type Shape, shapeOf } from "../../../support/shape.ts"
 import { isMap } from "../../../support/text.ts"
 

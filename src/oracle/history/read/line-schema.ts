@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { common } from "./event-fields.ts"
 import type { Events } from "./event-reader.ts"
 import { headerSchema } from "./history.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { dotted, type Path } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"
 import { check } from "../../../support/validate.ts"

@@ -1,4 +1,4 @@
-import type { z } from "zod"
+import type * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { parsedFields } from "./fields.ts"
 import { badHistory, type Header, type History } from "./history.ts"

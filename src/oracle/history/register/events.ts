@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import type { JudgedSystem } from "../judged-system.ts"
 import { common, label, type Operations, value } from "../read/event-fields.ts"
 import type { HistoryEvent, Operation } from "../read/line.ts"

@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { common, count, label, type Operations, value } from "../read/event-fields.ts"
 import type { HistoryEvent } from "../read/line.ts"
 

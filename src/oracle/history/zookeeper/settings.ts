@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 
 /** What a history of ZooKeeper can say in its header. */
 export const zooKeeperSettings = z.strictObject({

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Call, Generated } from "./feature.ts"
 
 /** No API of Kafka has more versions. */

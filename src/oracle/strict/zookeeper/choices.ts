@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { children, parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { Tree } from "../../../model/zookeeper/state.ts"
 import { oneOf } from "../core/feature.ts"

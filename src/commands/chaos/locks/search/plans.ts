@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { groupedBy } from "../../../../support/collections.ts"
 import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"

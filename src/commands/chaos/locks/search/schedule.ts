@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { counted } from "../../../../support/text.ts"
 import type { Job } from "../../core/outcome.ts"
 import type { Agenda } from "../../core/search.ts"

@@ -1,6 +1,6 @@
 // `kcat -L` and `kcat -L -J`, formerly kafkacat. Source: edenhill/kcat, `metadata_print` in kcat.c and `metadata_print_json` in json.c.
 
-import { z } from "zod"
+import * as z from "zod"
 import { mistakeAt } from "../mistake.ts"
 import type { ObservedPartition, Place } from "../setting.ts"
 import type { Seen } from "./seen.ts"

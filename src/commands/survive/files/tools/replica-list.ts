@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { groupedBy } from "../../../../support/collections.ts"
 import { mistakeAt } from "../mistake.ts"
 import type { Place } from "../setting.ts"

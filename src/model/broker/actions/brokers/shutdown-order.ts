@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import type { Action, Visible } from "../../../../engine/model.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"

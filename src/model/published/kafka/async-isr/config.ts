@@ -1,4 +1,4 @@
-import { z } from "zod"
+import * as z from "zod"
 import { choice } from "../../../choice.ts"
 
 const bound = (most: number, standard: number, about: string) =>

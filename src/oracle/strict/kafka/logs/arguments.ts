@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Steps } from "../../core/exchange.ts"
 import { type Command, command, oneOf } from "../../core/feature.ts"
 import { type Partition, partitionAt, type State } from "../state.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Steps } from "../../core/exchange.ts"
 import { command, type Feature } from "../../core/feature.ts"
 import { Matcher } from "../../core/pattern.ts"

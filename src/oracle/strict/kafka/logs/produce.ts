@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { type Feature, oneOf } from "../../core/feature.ts"
 import { convention, named } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util"
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { command } from "../../core/feature.ts"
 import { Matcher } from "../../core/pattern.ts"
 import { guarantee, named } from "../../core/rule.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Steps } from "../../core/exchange.ts"
 import { type Command, command, type Feature, oneOf } from "../../core/feature.ts"
 import { recordCount as count, onPartition } from "../logs/arguments.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Expectation, Steps } from "../../../core/exchange.ts"
 import { command, oneOf } from "../../../core/feature.ts"
 import { anyError } from "../../../core/pattern.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import { command, type Feature } from "../../../core/feature.ts"
 import { ask } from "../../operations/index.ts"
 import { needs, type Offer, type State } from "../../state.ts"

@@ -1,4 +1,4 @@
-import fc from "fast-check"
+import * as fc from "fast-check"
 import type { Expectation, Steps } from "../../../core/exchange.ts"
 import { type Command, command } from "../../../core/feature.ts"
 import type { Consumer } from "../../operations/groups.ts"

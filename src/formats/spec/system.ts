@@ -121,8 +121,8 @@ export interface SystemDefinition<Config, S extends object> {
   readonly startsWith?: { readonly because: string }
   /** The first release that the model no longer describes, and why. */
   readonly endsWith?: { readonly version: string; readonly because: string }
-  /** `rules` replace some of the decisions that `replaceableRules` names. */
-  model(config: Config, rules?: RuleFunctions): Model<S>
+  /** `rules` are functions for some of the `replaceableRules`. The type is open, so that `configs.map(system.model)` compiles. */
+  model(config: Config, rules?: unknown): Model<S>
   /** By name: the decisions that a user can replace with a function. */
   readonly replaceableRules?: Readonly<Record<string, ReplaceableRule>>
   /** Present if a user has added properties to this system, or replaced some of its rules. */
@@ -147,9 +147,9 @@ export interface SystemDefinition<Config, S extends object> {
   /** Only for the built-in systems. Without it, `check` replays no stored traces. */
   readonly storedTraces?: TraceFitting
   /** The properties that apply to this configuration, and the goals that it does not rule out. */
-  properties(config: Config, rules?: RuleFunctions): readonly Property<S>[]
+  properties(config: Config, rules?: unknown): readonly Property<S>[]
   /** The remaining properties and goals. They are checked only if a scenario, a bug or an option names them. */
-  unpromised?(config: Config, rules?: RuleFunctions): readonly Property<S>[]
+  unpromised?(config: Config, rules?: unknown): readonly Property<S>[]
   /** What a configuration needs for a property to be among `properties`, if it needs anything: "a client". */
   needOf?(property: string): string | undefined
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { groupScripts } from "../conformance/findings/groups/scripts.ts"
@@ -20,12 +20,11 @@ test("every defect of a current release says what real servers did with it", () 
 const scriptNames: Record<string, string> = { "KAFKA-17754": "late-commit", "KAFKA-20734": "offline-partition" }
 
 test("a defect that was reproduced names its own command", () => {
-  const { scripts } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8"))
+  const findings = readFileSync(join(packageRoot, "conformance/findings/main.ts"), "utf8")
   for (const { id, real } of defects) {
     const script = scriptNames[id] ?? id
-    const commands = [`quorate replay ${id} --real`, ...(script in scripts ? [`npm run ${script}`] : [])]
-    const files = ["", "compaction"].map((folder) => join(packageRoot, "conformance/findings", folder, `${id}.ts`))
-    if (id in groupScripts || files.some(existsSync)) commands.push(`npm run finding -- ${id}`)
+    const commands = [`quorate replay ${id} --real`]
+    if (id in groupScripts || findings.includes(`"${script}":`)) commands.push(`npm run finding -- ${script}`)
     if (real?.is === "reproduced") expect(commands).toContain(real.by)
   }
 })

@@ -4,7 +4,7 @@ import { expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
-/** `npm run returning-producer` recorded these histories with Kafka 4.4.0. */
+/** `npm run finding -- returning-producer` recorded these histories with Kafka 4.4.0. */
 const linesOf = (name: string) =>
   readFileSync(join(packageRoot, "conformance/findings/histories", `${name}.ndjson`), "utf8").split("\n")
 

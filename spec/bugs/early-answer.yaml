@@ -78,4 +78,4 @@ source:
 sure: high
 because: >-
   Seen with Kafka 4.4.0, where the leader was busy with new partitions (docs/findings/early-answer.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run early-answer }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- early-answer }

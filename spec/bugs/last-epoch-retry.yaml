@@ -44,4 +44,4 @@ source:
 sure: high
 because: >-
   Seen on Kafka 4.4.0, also with the Java client (docs/findings/last-epoch-retry.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run last-epoch-retry }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- last-epoch-retry }

@@ -43,4 +43,4 @@ source:
 sure: high
 because: >-
   Seen on Kafka 4.4.0 and 4.0.0, with a copy of the marker that was made manually (docs/findings/late-requests.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run late-marker }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- late-marker }

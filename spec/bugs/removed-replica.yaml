@@ -66,4 +66,4 @@ sure: high
 because: >-
   Seen in a cluster of Kafka 4.4.0 (docs/findings/removed-replica.md): records that were acknowledged with acks=all were lost in
   this way.
-real: { is: reproduced, release: kafka-4.4.0, by: npm run removed-replica }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- removed-replica }

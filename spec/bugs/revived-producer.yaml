@@ -41,4 +41,4 @@ source:
 sure: high
 because: >-
   Seen on Kafka 4.4.0 (docs/findings/revived-producer.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run revived-producer }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- revived-producer }

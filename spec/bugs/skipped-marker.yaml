@@ -70,4 +70,4 @@ source:
 sure: high
 because: >-
   Seen on Kafka 3.9.1, with a delay of the controller's next request, and twice without (docs/findings/skipped-marker.md).
-real: { is: reproduced, release: kafka-3.9.1, by: npm run skipped-marker }
+real: { is: reproduced, release: kafka-3.9.1, by: npm run finding -- skipped-marker }

@@ -64,4 +64,4 @@ source:
 sure: high
 because: >-
   Seen in clusters of Kafka 4.4.0 and 4.0.0 (docs/findings/stale-elr-index.md). The code is the same on the branches 4.0 to 4.4.
-real: { is: reproduced, release: kafka-4.4.0, by: npm run stale-elr-index }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- stale-elr-index }

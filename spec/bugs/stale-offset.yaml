@@ -75,4 +75,4 @@ source:
 sure: high
 because: >-
   Seen on Kafka 4.4.0, also with the Java client (docs/findings/stale-offset.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run stale-offset }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- stale-offset }

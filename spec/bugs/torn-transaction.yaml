@@ -42,4 +42,4 @@ source:
 sure: high
 because: >-
   Seen in clusters of Kafka 4.4.0 with KRaft and 3.9.1 with ZooKeeper (docs/findings/torn-transaction.md).
-real: { is: reproduced, release: kafka-4.4.0, by: npm run torn-transaction }
+real: { is: reproduced, release: kafka-4.4.0, by: npm run finding -- torn-transaction }

@@ -7,9 +7,10 @@ import { enabledSteps } from "../src/engine/walk.ts"
 import { findScenario } from "../src/formats/spec/find-scenario.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { generalScenarios } from "./general-scenarios.ts"
 
 // A walk skips most guards and goals. That goes wrong if a model derives a value from anything but the state.
-test.each(["default", "kraft", "groups"])(
+test.each([...generalScenarios, "groups"])(
   "a walk through %s finds the steps and goals of the model's own code",
   (name) => {
     const { model, properties } = readScenario(findScenario(name, packageRoot).path, systems)

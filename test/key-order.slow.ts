@@ -9,6 +9,7 @@ import { findScenario } from "../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
 import { packageRoot } from "../src/support/package-root.ts"
+import { generalScenarios } from "./general-scenarios.ts"
 
 const copies = new WeakMap<object, unknown>()
 
@@ -29,11 +30,10 @@ function reversed<T>(data: T): T {
 }
 
 // A search keeps the first of several equal values, and with threads timing decides which that is.
-test.each([
-  ["default", []],
+test.each<[string, string[]]>([
+  ...generalScenarios.map((name): [string, string[]] => [name, []]),
   ["default", ["kafka.profile=kafka-0.10"]],
   ["growing", []],
-  ["kraft", []],
   ["kraft", ["kraft.grain=voters"]],
   ["ensemble", ["zookeeper.grain=server"]],
   ["ensemble", ["zookeeper.grain=zab"]],

@@ -44,7 +44,8 @@ function expectFigures(
     symmetry: merged,
   } = isLarge ? exhaustive(system.model(config), properties, { symmetry }) : compared
   expect([verdict, states.distinct, depth]).toEqual(["holds", figures.distinct, figures.depth])
-  expect(states.generated).toBe(figures.once ?? figures.generated ?? states.generated)
+  const generated = figures.once ?? figures.generated
+  if (generated !== undefined) expect(states.generated).toBe(generated)
   const table = name === "zookeeper/published" ? zabFigures : kraftFigures
   const plain = table.find((one) => !one.symmetry && one.bounds.join() === Object.values(given).join())
   if (symmetry && plain) expect(merged?.represented).toBe(plain.distinct)

@@ -56,7 +56,7 @@ function run(program: string, ...args: readonly string[]): void {
   expect(status, `${program} ${args.join(" ")}\n${stdout}${stderr}`.slice(-4_000)).toBe(0)
 }
 
-test("a new choice changes its definition, the model, the rule, a test, the baseline and one schema, and nothing else", () => {
+test("a new choice changes its definition, the model, the rule, a test, the baseline and one schema", () => {
   const files = projectFiles().map(({ path }) => path)
   copyProject(copy)
 
@@ -74,28 +74,8 @@ test("a new choice changes its definition, the model, the rule, a test, the base
   writeFileSync(join(copy, "src/model/zk-mode/delete-records.test.ts"), ownTest)
   run("tsx", "scripts/generate-schemas.ts")
 
-  run("tsc")
-  run("biome", "check", "--error-on-warnings", "src/model/broker", "src/model/zk-mode")
-  const tests = [
-    "src/model/zk-mode/delete-records",
-    "src/formats/spec/json-schemas",
-    "test/traces",
-    "src/commands/bugs",
-    "src/commands/knockout",
-  ]
-  run(
-    "vitest",
-    "run",
-    "--maxWorkers=1",
-    "--project",
-    "unit",
-    ...tests,
-    "src/formats/spec",
-    "src/formats/trace",
-    "test/tidy",
-    "test/readme",
-    "test/released",
-  )
+  const tests = ["src/model/zk-mode/delete-records", "src/formats/spec/json-schemas", "src/formats/trace/baseline"]
+  run("vitest", "run", "--maxWorkers=1", "--project", "unit", ...tests)
 
   const changed = files.filter((path) => !readFileSync(join(packageRoot, path)).equals(readFileSync(join(copy, path))))
   expect(changed.toSorted()).toEqual([

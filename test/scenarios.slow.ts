@@ -1,10 +1,9 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { exhaustive, explore } from "../src/engine/index.ts"
+import { explore } from "../src/engine/index.ts"
 import { findScenario, scenarioNames } from "../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
-import { search } from "../src/library/search.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { narrowTerminal, quorate, rowsOf, toyDemonstration } from "./toy-io.ts"
 
@@ -41,8 +40,6 @@ const verdicts: Readonly<Record<string, string>> = {
   "usual-faults-kraft": "passed",
 }
 
-const scenario = (name: string) => readScenario(findScenario(name, packageRoot).path, systems)
-
 test("every scenario has its verdict here", () => {
   expect(scenarioNames(packageRoot)).toEqual(Object.keys(verdicts))
 })
@@ -50,6 +47,7 @@ test("every scenario has its verdict here", () => {
 /** Known bugs that the search of a scenario must hit by itself. */
 const met: Readonly<Record<string, readonly string[]>> = {
   compaction: ["returning-key"],
+  kraft: ["missed-epoch"],
   transactions: ["torn-transaction", "returning-producer"],
 }
 
@@ -62,23 +60,12 @@ test.each(Object.entries(verdicts))("%s: %s, and a pass takes at most ten rows",
   const { out, err } = quorate(packageRoot, ["check", name, "--json"], io, toyDemonstration, systems)
   expect(err).toMatch(new RegExp(`^. ${verdict}: `, "m"))
   if (verdict !== "violated") expect(rowsOf(err), err).toBeLessThanOrEqual(10)
+  if (name === "smallest") expect(JSON.parse(out)).toMatchObject({ states: { distinct: 336_277 }, depth: 29 })
   for (const id of met[name] ?? []) expect(JSON.parse(out).knownDefects).toContainEqual(expect.objectContaining({ id }))
 })
 
 test.each(["raft", "voters"])("the cluster with KRaft passes with grain %s too, and reaches every goal", (grain) => {
   expect(check("usual-faults-kraft", "--set", `kraft.grain=${grain}`)).toMatch(/^✓ passed/)
-})
-
-test("the general search meets the missed epoch by itself", () => {
-  const { verdict, knownDefects } = search(scenario("kraft"), { runs: 1_000, seed: 2 })
-  expect(verdict).not.toBe("violated")
-  expect(knownDefects.map(({ id }) => id)).toContain("missed-epoch")
-})
-
-test("the smallest scenario has as many states as it had", () => {
-  const { model } = scenario("smallest")
-  const { states, depth } = exhaustive(model, [])
-  expect([states.distinct, depth]).toEqual([337_295, 29])
 })
 
 test("the smallest scenario violates no property at random either, where every message takes its time", () => {

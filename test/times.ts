@@ -1,7 +1,7 @@
 import { relative } from "node:path"
 import type { Reporter, TestModule } from "vitest/node"
 
-/** Prints where the time of a run went: the seconds of each suite, and its five longest files. Files run side by side. */
+/** Prints where the time of a run went: the seconds of each suite, and of each file. Files run side by side. */
 export default class Times implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const seconds = (...some: TestModule[]) =>
@@ -9,7 +9,7 @@ export default class Times implements Reporter {
     for (const suite of new Set(modules.map(({ project }) => project))) {
       const files = modules.filter(({ project }) => project === suite).sort((a, b) => seconds(b) - seconds(a))
       console.log(`Time of ${suite.name}: ${seconds(...files)} s in ${files.length} files`)
-      for (const file of files.slice(0, 5)) console.log(`  ${seconds(file)} s  ${relative(".", file.moduleId)}`)
+      for (const file of files) console.log(`  ${seconds(file)} s  ${relative(".", file.moduleId)}`)
     }
   }
 }

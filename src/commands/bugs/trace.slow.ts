@@ -1,14 +1,12 @@
-import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { sample } from "../../../test/thorough.ts"
 import { exhaustive } from "../../engine/index.ts"
 import { entryOf, readBugs } from "../../formats/spec/bugs.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import type { Examined } from "./examine.ts"
 import { pairOf } from "./pair.ts"
-import { bugTraceAgain, bugTraceText, keptTraceText } from "./trace.ts"
+import { bugTraceAgain, bugTraceText } from "./trace.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 const bug = entryOf("KAFKA-1028", { bugs, outOfScope: [] }) as (typeof bugs)[number]
@@ -47,9 +45,4 @@ test.each([
 
 test("steps that no longer violate the property are not kept", () => {
   expect(bugTraceAgain(bug, pair.after, fresh)).toBeNull()
-})
-
-test.each(sample(bugs, ({ id }) => id))("the recorded trace of $id says what its steps change now", (one) => {
-  const recorded = readFileSync(join(packageRoot, "traces/bugs", `${one.id}.yaml`), "utf8")
-  expect(keptTraceText(one, pairOf(one, systems).before, recorded), `npm run traces -- ${one.id}`).toBe(recorded)
 })

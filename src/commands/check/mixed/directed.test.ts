@@ -5,6 +5,7 @@ import { action, always } from "../../../engine/index.ts"
 import { extendSystem } from "../../../formats/spec/extension.ts"
 import { parseOverride } from "../../../formats/spec/overrides.ts"
 import { type Scenario, scenarioOf } from "../../../formats/spec/scenario.ts"
+import type { RuleFunctions } from "../../../formats/spec/system.ts"
 import { system } from "../../../formats/spec/system.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import type { DifferingRun } from "./compare-rules.ts"
@@ -35,7 +36,7 @@ const lock = system({
   }),
   rulesAt: [["rules"]],
   replaceableRules: { yields: { restatedBy: [] } },
-  model({ rules, budgets }, replaced) {
+  model({ rules, budgets }, replaced?: RuleFunctions) {
     const original = (digit: unknown): boolean => rules.pin === "yields" && digit === 7
     const yields = (digit: number): unknown => replaced?.yields?.(digit as never, original as never) ?? original(digit)
     const initial: Lock = { pins: rules.pin === "startsOpen" ? 1 : 0, budgets }

@@ -1,25 +1,15 @@
-import { connect } from "node:net"
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Release } from "../../src/real-servers/releases.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
 import type { Address } from "../../src/wire/dial.ts"
-import { type Listener, listen } from "../../src/wire/listen.ts"
+import { startRelay } from "../../src/wire/relay.ts"
 import { lockBugs, lockCommand } from "../locks/bugs.ts"
 import type { Finding, Outcome } from "./finding.ts"
 
 /** Four session timeouts. */
 const watchedSeconds = 24
-
-/** A proxy that passes nothing on while it is silent, not even the end of a connection. */
-function linkTo(address: Address, isSilent: () => boolean): Promise<Listener> {
-  return listen((client) => {
-    const server = connect(address).on("error", () => {})
-    server.on("data", (bytes) => isSilent() || client.write(bytes))
-    client.on("data", (bytes) => isSilent() || server.write(bytes)).on("close", () => server.destroy())
-  })
-}
 
 export const kazooTwoLeaders: Finding<Outcome, Release> = {
   says: "A kazoo client holds a lock and keeps sending requests. Its link goes silent. Does it stop before another client leads?",
@@ -32,13 +22,12 @@ export const kazooTwoLeaders: Finding<Outcome, Release> = {
     const workOf = (name: string): number => ensemble.processes.log(name).match(/leading/g)?.length ?? 0
     const start = (name: string, { host, port }: Address): void =>
       ensemble.processes.start(name, [`ZOOKEEPER_CONNECT=${host}:${port}`, ...command], "env")
-    let isSilent = false
-    const link = await linkTo(server, () => isSilent)
+    const link = await startRelay({ target: server })
     try {
       start("a", link.address)
       await waitFor("a to lead", () => workOf("a") > 2)
       start("b", server)
-      isSilent = true
+      link.pause()
       say("Instance a leads. Its link goes silent.")
       await waitFor("b to lead", () => workOf("b") > 0)
       say("The session of a has expired, and b leads.")

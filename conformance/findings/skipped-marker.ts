@@ -1,19 +1,43 @@
 import { appendFileSync } from "node:fs"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Listener } from "../../src/wire/listen.ts"
-import { startDelayer } from "./delayer.ts"
+import type { RelayInterceptor } from "../../src/wire/relay.ts"
+import { startRelay } from "../../src/wire/relay.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
 import { MarkerStage, until } from "./marker-stage.ts"
 
 const updateMetadata = 6
 
+/** A request begins with its length, and then the key of its API. */
+const lengthBytes = 4
+
+/** Forwards whole requests, unchanged and in order. Each one waits for `delay`. */
+function delayRequests(delay: (apiKey: number) => Promise<void>): RelayInterceptor {
+  let buffered = Buffer.alloc(0)
+  return async (bytes, sender) => {
+    if (sender === "server") return bytes
+    buffered = Buffer.concat([buffered, bytes])
+    const requests: Buffer[] = []
+    while (buffered.length >= lengthBytes) {
+      const end = lengthBytes + buffered.readInt32BE()
+      if (buffered.length < end) break
+      await delay(buffered.readInt16BE(lengthBytes))
+      requests.push(buffered.subarray(0, end))
+      buffered = buffered.subarray(end)
+    }
+    return Buffer.concat(requests)
+  }
+}
+
 /** From its next start on, broker 1 gets no UpdateMetadata while its coordinator loads. So the load always wins that race. */
 async function delayMetadata(cluster: KafkaCluster): Promise<Listener> {
   const count = (text: string): number => cluster.processes.log("1").split(text).length
   const hasLoaded = (): boolean => count("Completed loading transaction") === count("Elected as the txn coordinator")
-  const delayer = await startDelayer(cluster.port(1), async (apiKey) => {
+  async function delay(apiKey: number): Promise<void> {
     if (apiKey === updateMetadata) await until("the coordinator to load", hasLoaded)
-  })
+  }
+  const target = { host: "127.0.0.1", port: cluster.port(1) }
+  const delayer = await startRelay({ target, intercept: () => delayRequests(delay) })
   appendFileSync(cluster.settingsFile(1), `advertised.listeners=PLAINTEXT://127.0.0.1:${delayer.address.port}\n`)
   return delayer
 }

@@ -7,9 +7,9 @@ import { committed } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { sendOffset } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
+import { type ControllerLink, openControllerLink } from "./controller-link.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
 import { insist } from "./producer-stage.ts"
-import { Relay } from "./relay.ts"
 import { ScriptedProducer, succeeds } from "./scripted-producer.ts"
 
 /** The old coordinator of the group, and the new one. The new one is also the controller, and leads all other partitions. */
@@ -44,9 +44,9 @@ export const staleOffset: Finding<RecordedOutcome> = {
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
     const { release, classes } = attempt
-    const link = await Relay.open()
+    const link = await openControllerLink()
     const adjust = (server: number, all: Settings): Settings => {
-      const address = `127.0.0.1:${link.to(Number(`${all["controller.quorum.voters"]}`.split(":")[1]))}`
+      const address = `127.0.0.1:${link.forwardTo(Number(`${all["controller.quorum.voters"]}`.split(":")[1]))}`
       // A broker uses the address that the controller advertises, once it has learned it.
       if (server === deposed) return { ...all, "controller.quorum.voters": `${current}@${address}` }
       return { ...all, "advertised.listeners": `${all.listeners}`.replace(/(?<=CONTROLLER:\/\/).*/, address) }
@@ -56,12 +56,12 @@ export const staleOffset: Finding<RecordedOutcome> = {
       const cluster = await KafkaCluster.start(plan)
       return await steps(cluster, link, attempt).finally(() => cluster.close())
     } finally {
-      link.close()
+      await link.close()
     }
   },
 }
 
-async function steps(cluster: KafkaCluster, link: Relay, attempt: Attempt): Promise<RecordedOutcome> {
+async function steps(cluster: KafkaCluster, link: ControllerLink, attempt: Attempt): Promise<RecordedOutcome> {
   const { release, isControl, say } = attempt
   const history = new History("kafka", {}, { release, isControl })
   const client = new KafkaClient(cluster, history, "consumer")

@@ -12,18 +12,10 @@ import {
 } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import type { OrphanGuard } from "../wire/orphan-guard.ts"
+import { startOrphanGuard } from "../wire/orphan-guard.ts"
+import { type ReservedPorts, reservePorts } from "../wire/ports.ts"
 import { javaProgram } from "./java.ts"
-import { type ReservedPorts, reservePorts } from "./ports.ts"
-
-/**
- * Reads one line after the other, each with the ids of all processes that run. At the end of its input it kills them and
- * removes their folder. That happens too if Node is killed.
- */
-const cleaner = `
-while read -r pids; do running=$pids; done
-[ -z "$running" ] || kill -9 $running
-command -p rm -rf "$0"
-`
 
 export type Settings = { readonly [key: string]: string | number | boolean }
 
@@ -44,7 +36,7 @@ function environment({ env } = process): NodeJS.ProcessEnv {
 /** Servers in a temporary folder, each with a name. None of them outlives Node. */
 export class ServerProcesses {
   readonly folder: string
-  readonly #cleaner: ChildProcess
+  readonly #guard: OrphanGuard
   readonly #running = new Map<string, ChildProcess>()
   readonly #paused = new Set<string>()
   readonly #reserved: ReservedPorts[] = []
@@ -52,7 +44,7 @@ export class ServerProcesses {
 
   constructor(folder = mkdtempSync(join(tmpdir(), "quorate-servers-"))) {
     this.folder = folder
-    this.#cleaner = spawn("/bin/sh", ["-c", cleaner, folder], { detached: true, stdio: ["pipe", "ignore", "ignore"] })
+    this.#guard = startOrphanGuard(folder)
     open.add(this)
   }
 
@@ -93,11 +85,11 @@ export class ServerProcesses {
     })
     closeSync(log)
     this.#running.set(name, server)
-    this.#tellCleaner()
+    this.#updateGuard()
     server.on("exit", () => {
       this.#running.delete(name)
       this.#paused.delete(name)
-      this.#tellCleaner()
+      this.#updateGuard()
     })
   }
 
@@ -172,9 +164,7 @@ export class ServerProcesses {
   async #close(): Promise<void> {
     await Promise.all([...this.#running.keys()].map((name) => this.kill(name)))
     for (const { release } of this.#reserved) release()
-    const cleaned = once(this.#cleaner, "exit")
-    this.#cleaner.stdin?.end()
-    await cleaned
+    await this.#guard.close()
     open.delete(this)
   }
 
@@ -186,7 +176,7 @@ export class ServerProcesses {
     await ended
   }
 
-  #tellCleaner(): void {
-    this.#cleaner.stdin?.write(`${[...this.#running.values()].map(({ pid }) => pid).join(" ")}\n`)
+  #updateGuard(): void {
+    this.#guard.watch([...this.#running.values()].flatMap(({ pid }) => pid ?? []))
   }
 }

@@ -5,12 +5,12 @@ import { ownPrefix } from "../../../src/commands/test/options.ts"
 import { cacheFolder, jarsOf } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"
 import type { KafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
-import { reservePorts } from "../../../src/real-servers/ports.ts"
 import type { KafkaRelease } from "../../../src/real-servers/releases.ts"
 import type { Settings } from "../../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { aclCodes } from "../../../src/wire/kafka/apis/rights.ts"
+import { reservePorts } from "../../../src/wire/ports.ts"
 import { startHealthyKafka } from "../healthy-kafka.ts"
 
 type Acl = readonly [resource: keyof typeof aclCodes.resources, ...operations: (keyof typeof aclCodes.operations)[]]

@@ -1,29 +1,21 @@
-import { randomInt } from "node:crypto"
 import { connect } from "node:net"
-import { QuorateError } from "../../../support/errors.ts"
-import { listen } from "../../../wire/listen.ts"
+import { reservePorts } from "../../../wire/ports.ts"
 
-const reserved = new Set<number>()
-
-/** A port that stays free between two instances. It is below those that the system hands out to other sockets. */
+/** A port that stays free between two instances. It is reserved until the run ends. */
 export async function freePort(defer: (cleanUp: () => unknown) => void): Promise<number> {
-  for (let attempt = 0; attempt < 100; attempt += 1) {
-    const port = randomInt(10_000, 32_000)
-    if (reserved.has(port)) continue
-    reserved.add(port)
-    defer(() => reserved.delete(port))
-    const probe = await listen(() => {}, { port }).catch(() => undefined)
-    if (probe) return probe.close().then(() => port)
-  }
-  throw new QuorateError("USAGE", "found no free port between 10000 and 32000")
+  const { ports, release } = await reservePorts(1)
+  defer(release)
+  return ports[0] as number
 }
 
 /** A service may listen on either loopback address. */
 export const isListening = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
-    const socket = connect(port, "localhost", () => resolve(socket.destroy().destroyed)).on("error", () =>
-      resolve(false),
-    )
+    const socket = connect(port, "localhost", () => {
+      socket.destroy()
+      resolve(true)
+    })
+    socket.on("error", () => resolve(false))
   })
 
 /** A client that a function has failed to close keeps dialling its ports. It must not reach a later run. */
@@ -38,6 +30,7 @@ export async function unusedListener<Listener extends { close(): Promise<void> }
   const listener = await open()
   if (addressesOf(listener).some((one) => formerPorts.includes(one)))
     return listener.close().then(() => unusedListener(open, addressesOf))
-  formerPorts.splice(0, formerPorts.push(...addressesOf(listener)) - formerPortsKept)
+  formerPorts.push(...addressesOf(listener))
+  while (formerPorts.length > formerPortsKept) formerPorts.shift()
   return listener
 }

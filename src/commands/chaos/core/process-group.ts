@@ -1,10 +1,14 @@
-import type { ChildProcess, spawn as nodeSpawn } from "node:child_process"
+import type { spawn as nodeSpawn } from "node:child_process"
 import type { Readable } from "node:stream"
 import crossSpawn from "cross-spawn"
+import { startOrphanGuard } from "../../../wire/orphan-guard.ts"
 
 /** On Windows, Node cannot start a `.cmd` file such as npm directly. cross-spawn runs it through cmd.exe, with quoted arguments. */
 const spawn = crossSpawn as typeof nodeSpawn
 export const hasGroups = process.platform !== "win32"
+/** How long output is read after a kill. A process that has left the group could keep the pipes open forever. */
+const drainMs = 5000
+/** Output without line breaks must not fill the memory. */
 const lineLengthMax = 2 ** 22
 const colours = /\p{Cc}\[[\d;]*m/gu
 
@@ -22,13 +26,6 @@ export interface ProcessGroup {
   signal(name: NodeJS.Signals): void
   kill(): void
 }
-
-/** Kills a process group if its input ends without a line, as it does when Quorate itself is killed. */
-const guardOf = (pid: number): ChildProcess =>
-  spawn("/bin/sh", ["-c", 'read -r _ || kill -9 "-$0"', `${pid}`], {
-    detached: true,
-    stdio: ["pipe", "ignore", "ignore"],
-  })
 
 function eachLine(stream: Readable, take: (line: string) => void): void {
   let rest = ""
@@ -50,7 +47,8 @@ export function startGroup(
   { env, shell = false, onOut, onErr }: GroupOptions,
 ): ProcessGroup {
   const child = spawn(program, args, { env, shell, detached: hasGroups, windowsHide: true, stdio: "pipe" })
-  const guard = hasGroups && child.pid ? guardOf(child.pid) : undefined
+  const guard = hasGroups && child.pid ? startOrphanGuard() : undefined
+  if (child.pid) guard?.watch([-child.pid])
   let isOver = false
   let isStopping = false
   function signal(name: NodeJS.Signals): void {
@@ -67,8 +65,11 @@ export function startGroup(
   }
   function kill(): void {
     signal("SIGKILL")
-    // A process that has left the group could keep the pipes open.
-    if (!isOver) setTimeout(() => [child.stdout.destroy(), child.stderr.destroy()], 5000).unref()
+    if (isOver) return
+    setTimeout(() => {
+      child.stdout.destroy()
+      child.stderr.destroy()
+    }, drainMs).unref()
   }
   // A service may end when its input does. A shell command must not wait for input.
   if (shell) child.stdin.on("error", () => {}).end()
@@ -80,7 +81,8 @@ export function startGroup(
     child.on("error", reject).on("close", (code, name) => {
       signal("SIGKILL")
       isOver = true
-      guard?.stdin?.on("error", () => {}).end("\n")
+      guard?.watch([])
+      void guard?.close()
       resolve(code === 0 ? undefined : (name ?? `exit code ${code}`))
     })
   })

@@ -1,9 +1,9 @@
-import { connect, type Socket } from "node:net"
-import { Transform } from "node:stream"
 import { QuorateError } from "../../../support/errors.ts"
 import { reason } from "../../../support/file.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { type Listener, listen } from "../../../wire/listen.ts"
+import type { Listener } from "../../../wire/listen.ts"
+import type { RelayConnection, RelayInterceptor, RelaySide } from "../../../wire/relay.ts"
+import { startRelay } from "../../../wire/relay.ts"
 import { addressText } from "../../../wire/url.ts"
 import { freePort } from "../core/ports.ts"
 import type { Setup } from "../options/setup.ts"
@@ -23,30 +23,6 @@ export interface Exchange {
 
 type Watcher = (exchange: Exchange) => void
 
-function relay(client: Socket, server: Socket, watch: (part: Omit<Exchange, "lane" | "refuse">) => void): void {
-  const lose = (): void => void [client.destroy(), server.destroy()]
-  let speaker = server
-  for (const [from, to] of [
-    [client, server],
-    [server, client],
-  ] as const) {
-    const gate = new Transform({
-      transform(bytes, _, pass) {
-        const holds: Promise<unknown>[] = []
-        if (speaker !== from) watch({ isResponse: from === server, lose, hold: (until) => holds.push(until) })
-        speaker = from
-        if (holds.length === 0) pass(null, bytes)
-        // What a killed process had in flight need not arrive.
-        else void Promise.all(holds).then(() => (from.destroyed ? lose() : pass(null, bytes)))
-      },
-    })
-    from
-      .on("close", () => from.readableEnded || lose())
-      .pipe(gate)
-      .pipe(to)
-  }
-}
-
 /** Opens a TCP proxy to a database or another service, and returns its address. */
 export async function openProxy(
   { journal, log, defer }: Stage,
@@ -55,16 +31,30 @@ export async function openProxy(
 ): Promise<Address> {
   const lane = `dependency ${addressText(target)}`
   const port = target.listenPort ?? (await freePort(defer))
-  const servers = new Set<Socket>()
-  function accept(client: Socket): void {
+  function intercept(connection: RelayConnection): RelayInterceptor {
     journal.use("calls", lane)
-    const server = connect({ host: target.host, port: target.port, noDelay: true })
-    servers.add(server)
-    server.on("close", () => servers.delete(server)).on("error", (error) => log.print(lane, `error: ${reason(error)}`))
-    relay(client, server, (part) => watch({ ...part, lane, refuse }))
+    let lastSender: RelaySide = "server"
+    return async (bytes, sender) => {
+      if (sender === lastSender) return bytes
+      lastSender = sender
+      const holds: Promise<unknown>[] = []
+      watch({
+        lane,
+        isResponse: sender === "server",
+        lose: connection.close,
+        hold: (until) => holds.push(until),
+        refuse,
+      })
+      if (holds.length === 0) return bytes
+      await Promise.all(holds)
+      // What a killed process had in flight need not arrive.
+      if (connection.hasEnded(sender)) connection.close()
+      return bytes
+    }
   }
+  const onError = (error: Error): void => log.print(lane, `error: ${reason(error)}`)
   const open = (): Promise<Listener> =>
-    listen(accept, { port }).catch((error) => {
+    startRelay({ target, port, intercept, onError }).catch((error) => {
       throw new QuorateError("USAGE", `--proxy: cannot listen on port ${port}: ${reason(error)}`)
     })
   let listener = open()
@@ -74,9 +64,6 @@ export async function openProxy(
     await listener
   }
   const { address } = await listener
-  defer(async () => {
-    for (const server of servers) server.destroy()
-    await (await listener).close()
-  })
+  defer(async () => (await listener).close())
   return address
 }

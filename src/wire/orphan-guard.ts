@@ -1,0 +1,35 @@
+import { spawn } from "node:child_process"
+
+/** Each line of input replaces the list of processes. The input also ends if Node is killed. */
+const script = `
+while read -r pids; do running=$pids; done
+[ -z "$running" ] || kill -9 $running
+[ -z "$1" ] || command -p rm -rf "$1"
+`
+
+export interface OrphanGuard {
+  /** Replaces the list of processes to kill. A negative id names a process group. */
+  watch(pids: readonly number[]): void
+  /** Kills the listed processes now, and removes the folder. */
+  close(): Promise<void>
+}
+
+/** Starts a shell that kills child processes and removes their folder when Node ends, even by SIGKILL. It does not run on Windows. */
+export function startOrphanGuard(folder = ""): OrphanGuard {
+  const shell = spawn("/bin/sh", ["-c", script, "quorate-guard", folder], {
+    detached: true,
+    stdio: ["pipe", "ignore", "ignore"],
+  })
+  const exited = new Promise<void>((resolve) => shell.once("exit", () => resolve()))
+  // A run can go on after somebody has killed its guard.
+  shell.stdin.on("error", () => {})
+  return {
+    watch(pids) {
+      shell.stdin.write(`${pids.join(" ")}\n`)
+    },
+    close() {
+      shell.stdin.end()
+      return exited
+    },
+  }
+}

@@ -3,7 +3,9 @@ import { type Setting, settings } from "./settings.ts"
 
 function usageOf({ option, shape }: Setting): string {
   if (shape.type === "boolean") return `--[no-]${option}`
-  const value = shape.type === "array" ? "A,B" : shape.type === "integer" ? "N" : "VALUE"
+  let value = "VALUE"
+  if (shape.type === "array") value = "A,B"
+  else if (shape.type === "integer") value = "N"
   return `--${option} ${shape.enum?.join("|") ?? value}`
 }
 

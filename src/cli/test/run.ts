@@ -41,7 +41,9 @@ export function deliver(tested: Tested, values: Values, io: Io): number {
   io.out(lines.join("\n"))
   if (html !== undefined) writePages(html, [testPage(tested)], io)
   if (report.stoppedBy === "interrupt") return exitInterrupted
-  return exitCodes[report.verdict] || (isSaved && hasJunit ? 0 : exitUnwritable)
+  const code = exitCodes[report.verdict]
+  if (code !== 0) return code
+  return isSaved && hasJunit ? 0 : exitUnwritable
 }
 
 const phases = { runs: "", together: "; now testing concurrent clients", cleanup: "; cleaning up" } as const

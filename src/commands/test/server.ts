@@ -39,6 +39,9 @@ export interface Breach {
   readonly mayLag: boolean
 }
 
+/** Backoff in milliseconds while a server is not ready. It starts low because a short lag should not slow a run down. */
+export const retryBackoff = { first: 5, max: 200 }
+
 /** The test ends before a request has its response, so there is nothing to check. */
 export class Stopped extends Error {}
 

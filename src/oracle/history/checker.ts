@@ -13,7 +13,7 @@ export interface Checker<E extends HistoryEvent> {
 export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
   /** The first impossible answer, and after it the first one of each other kind, if the checker knows any. */
   readonly findings: readonly Finding[]
-  /** Whether nothing that succeeded shows that a server has granted anything. */
+  /** Whether no successful operation shows that a server did any work. */
   readonly isUnreached?: boolean
   /** Whether `shouldStop` has ended the work that remained after the last line. */
   readonly isStopped?: boolean

@@ -38,7 +38,8 @@ export function feed<E extends HistoryEvent>(
       const lines = reader.read(data, number)
       fed.last = number
       for (const line of lines) {
-        ;(line.request === undefined ? fed.requests : fed.answers).push(number)
+        if (line.request === undefined) fed.requests.push(number)
+        else fed.answers.push(number)
         fed.hasSucceeded ||= line.event.type === "ok"
         if (!checker.add(line)) return "enough"
       }

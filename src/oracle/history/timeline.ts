@@ -54,7 +54,8 @@ export function timelineIn<E extends Event, C>(
     for (const { data, number } of history.events()) {
       if (originOf(number) > until) return
       const remark = isHeader ? undefined : remarkIn(data)
-      if (remark !== undefined && remarks.push({ at: number, text: remark }) > barsMax) remarks.shift()
+      if (remark !== undefined) remarks.push({ at: number, text: remark })
+      if (remarks.length > barsMax) remarks.shift()
       if (!isHeader) for (const line of reader.read(data, number)) kept.add(line)
       isHeader = false
     }
@@ -75,7 +76,7 @@ function barOf<E extends Event>(
   text: { readonly request: string; readonly answer: string },
 ): Bar {
   const { process, type } = request.event
-  const outcome = answer === undefined ? (type === "event" ? "event" : "open") : answer.event.type
+  const outcome = answer?.event.type ?? (type === "event" ? "event" : "open")
   return {
     process: short(process),
     request: short(text.request),

@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Outcome } from "../../../wire/recorder/history.ts"
 
+/** Retry backoff in milliseconds. The cap lets the test notice a recovery soon. */
+const backoff = { first: 20, max: 300 }
+
 class TooLate extends Error {}
 
 /** Bounds one stage of the phase, whatever the server does. */
@@ -29,7 +32,9 @@ export class Deadline {
       return undefined
     } catch (error) {
       if (!(error instanceof TooLate)) throw error
-      const [[what, last] = ["the clients", "no response"]] = this.#awaited
+      const [first] = this.#awaited
+      if (first === undefined) return "the clients (no response)"
+      const [what, last] = first
       return `${what} (${last})`
     } finally {
       this.#hasRun = true
@@ -39,7 +44,7 @@ export class Deadline {
   /** Sends a request until it succeeds. If the time runs out first, the stage ends here. */
   async insist<Observed>(what: string, send: () => Promise<Outcome<Observed>>): Promise<Observed> {
     this.#awaited.set(what, "no response")
-    for (let pause = 20; !this.isOver; pause = Math.min(2 * pause, 300)) {
+    for (let pause = backoff.first; !this.isOver; pause = Math.min(2 * pause, backoff.max)) {
       const outcome = await send()
       if (outcome.type === "ok") {
         this.#awaited.delete(what)

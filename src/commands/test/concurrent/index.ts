@@ -9,6 +9,11 @@ import { concurrency, type LiveProperties } from "./properties.ts"
 import { checkRecord, saveRecord } from "./record.ts"
 import { type Results, resultsOf, withoutHistory } from "./results.ts"
 
+/** Milliseconds for the workload and the history check together, so that a test without faults ends soon. */
+const phaseBudget = 11_500
+/** After faults the history is longer, so its check gets this many request timeouts of its own. */
+const checkTimeouts = 6
+
 export type Findings = Pick<TestReport, "features" | "divergences" | "stoppedBy">
 
 /** The second phase of a test: several clients work at once, and the checker reads their history. */
@@ -76,14 +81,14 @@ export class Together {
       hasBroken: (rule) => first.divergences.some(({ id }) => id === rule),
       note: (text) => this.notes.push(text),
     })
-    const isPhaseOver = after(Math.max(11_500, timeout))
+    const isPhaseOver = after(Math.max(phaseBudget, timeout))
     const course = await new Phase(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
       server.isAlive(),
     )
     this.#error = course.error
     if (fault !== undefined && history.isLong)
       this.notes.push("The faults ended early, because the history grew too long.")
-    const isLate = fault === undefined ? isPhaseOver : after(6 * timeout)
+    const isLate = fault === undefined ? isPhaseOver : after(checkTimeouts * timeout)
     return resultsOf(this.#properties, history.lines, course, { known, isLate: () => isLate() || shouldStop() })
   }
 

@@ -32,6 +32,14 @@ const enough = { time: 3500, lines: 600 }
 
 /** Milliseconds for which clients work before the first fault, and after each recovery. */
 const calm = 1500
+/** Milliseconds that a phase without faults may take, however short the request timeout is. */
+const shortestLimit = 10_000
+/** The share of that limit for the workload. The rest is left for the final reads. */
+const workShare = 0.65
+/** A restart takes far longer than a request, so a fault and its recovery each get this many request timeouts. */
+const faultTimeouts = 12
+/** Request timeouts left after an interrupt or a failure. Recovery gets more, because the cleanup needs the servers. */
+const graceTimeouts = { recovery: 3, finish: 0.3 }
 
 /** Lets clients work at once, during the user's faults if there are any, and then reads all that they wrote. */
 export class Phase {
@@ -48,8 +56,8 @@ export class Phase {
     this.#workload = workload
     this.#history = history
     this.#plan = plan
-    this.#limit = Math.max(10_000, plan.timeout)
-    this.#patience = 12 * plan.timeout
+    this.#limit = Math.max(shortestLimit, plan.timeout)
+    this.#patience = faultTimeouts * plan.timeout
   }
 
   async run(isAlive: () => Promise<boolean>): Promise<Course> {
@@ -71,7 +79,7 @@ export class Phase {
     const course = this.#course
     const workload = this.#workload
     const isLate = after(this.#limit)
-    const isTimeToRead = after(0.65 * this.#limit)
+    const isTimeToRead = after(workShare * this.#limit)
     const unprepared = await new Deadline(() => isTimeToRead() || shouldStop()).run((one) => workload.prepare(one))
     if (unprepared !== undefined) {
       course.unfinished = `timed out waiting for ${unprepared}`
@@ -102,7 +110,9 @@ export class Phase {
       const error = await inject(fault, { round, ...(leader && { leader }) }, this.#patience)
       if (error !== undefined) course.error = error
       // The cleanup needs the servers too, so this waits a little even after an interrupt.
-      const awaited = await this.#deadline(after(this.#patience), 3).run((one) => this.#workload.recover(one))
+      const awaited = await this.#deadline(after(this.#patience), graceTimeouts.recovery).run((one) =>
+        this.#workload.recover(one),
+      )
       if (this.#isCutShort) return
       if (awaited !== undefined) return this.#noteOutage(`fault ${round}`, awaited)
       course.recoveries += 1
@@ -113,7 +123,7 @@ export class Phase {
 
   async #finish(working: Promise<void>, isLate: () => boolean): Promise<void> {
     const course = this.#course
-    const awaited = await this.#deadline(isLate, 0.3).run(async (deadline) => {
+    const awaited = await this.#deadline(isLate, graceTimeouts.finish).run(async (deadline) => {
       await working
       await this.#workload.settle(deadline)
       if (!this.#isCutShort) await this.#workload.readToEnd(deadline)

@@ -24,6 +24,8 @@ type Found = Pick<Divergence, "rule" | "lines" | "expected">
 
 /** With fewer acknowledged writes, or fewer reads that show data, a history says too little. */
 const fewest = 10
+/** Microseconds of CPU time that the checker always gets, so that a busy machine does not make the verdict undecided. */
+const cpuAllowance = { base: 1_500_000, perLine: 200 }
 
 export function withoutHistory(properties: LiveProperties, reason: string): Results {
   const unchecked = Object.values(rulesIn(properties)).map((rule) => ({ ...rule, checks: 0, failures: 0 }))
@@ -31,7 +33,7 @@ export function withoutHistory(properties: LiveProperties, reason: string): Resu
   return { row, divergences: [], requests: 0, isUndecided: false }
 }
 
-/** Checks a history, and counts the responses that each rule was held against. */
+/** Checks a history, and counts the responses that each rule was checked against. */
 export function resultsOf(
   properties: LiveProperties,
   lines: readonly string[],
@@ -46,14 +48,16 @@ export function resultsOf(
   const found = [...violations.flatMap((one) => foundIn(one, properties)), ...outageIn(course)]
   const byRule = groupedBy(found, ({ rule }) => rule.name)
 
-  const reach = undecided === undefined ? (properties.judgesAll ? undefined : violation?.line) : 0
-  const operations = operationsOf<Line>(parsed.slice(0, reach))
+  let checkedLines = parsed.length
+  if (undecided !== undefined) checkedLines = 0
+  else if (!properties.judgesAll && violation !== undefined) checkedLines = violation.line
+  const operations = operationsOf<Line>(parsed.slice(0, checkedLines))
   const counts: Readonly<Record<string, number>> = {
     ...properties.counts(operations, parsed[0].config),
     [servesAgain.name]: course.recoveries + outageIn(course).length,
   }
   const rules = Object.values(rulesIn(properties)).map((rule) => {
-    const failures = Number(byRule.has(rule.name))
+    const failures = byRule.has(rule.name) ? 1 : 0
     return { ...rule, checks: Math.max(counts[rule.name] ?? 0, failures), failures }
   })
   const divergences = [...byRule].map(([id, [first]]) => ({
@@ -64,12 +68,9 @@ export function resultsOf(
   }))
   const reason =
     undecided ?? course.unfinished ?? leftOut.find(({ isDoubt }) => isDoubt)?.why ?? tooLittleIn(operations, properties)
-  const status =
-    found.length > 0
-      ? { status: "diverges" as const }
-      : reason === undefined
-        ? { status: "passed" as const }
-        : { status: "not checked" as const, reason: printable(reason) }
+  let status: Pick<FeatureResult, "status" | "reason"> = { status: "passed" }
+  if (found.length > 0) status = { status: "diverges" }
+  else if (reason !== undefined) status = { status: "not checked", reason: printable(reason) }
   return {
     row: { name: concurrency, ...status, rules },
     divergences,
@@ -81,7 +82,7 @@ export function resultsOf(
 /** The report of the judge, or why it gives no verdict. Even if it is late, the judge gets the CPU time that a usual history needs. */
 function judged(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
   const start = process.cpuUsage()
-  const microseconds = 1_500_000 + 200 * lines.length
+  const microseconds = cpuAllowance.base + cpuAllowance.perLine * lines.length
   try {
     const report = judgeHistory(historyOf(lines), {
       shouldStop: () => isLate() && process.cpuUsage(start).user > microseconds,

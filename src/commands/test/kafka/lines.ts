@@ -43,8 +43,9 @@ export class Lines {
   /** Why a request got no answer. `sent` names it. */
   silence(connection: Connection, sent: string): Hindered | NoAnswer {
     const { kind, message = "no response" } = connection.trouble ?? {}
-    const excuse =
-      kind === "timedOut" ? this.throttling : kind === "closedByServer" ? this.#closing(connection) : undefined
+    let excuse: Hindered | undefined
+    if (kind === "timedOut") excuse = this.throttling
+    else if (kind === "closedByServer") excuse = this.#closing(connection)
     return excuse ?? new NoAnswer(`${sent}: ${message}`)
   }
 

@@ -3,7 +3,7 @@ import type { Answer as Found } from "../../../oracle/strict/core/exchange.ts"
 import type { Connection } from "../../../wire/kafka/connection.ts"
 import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
 import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
-import { Hindered, NotOffered, Stopped } from "../server.ts"
+import { Hindered, NotOffered, retryBackoff, Stopped } from "../server.ts"
 import type { Brokers } from "./brokers.ts"
 import { Lines } from "./lines.ts"
 import { isNotYet, refusal } from "./refusal.ts"
@@ -25,7 +25,7 @@ export interface Sending {
 
 type Coordinator = Found<{ readonly nodeId: number }>
 
-/** Milliseconds for which anything lives, however a hidden setting limits it. */
+/** The lifetime in milliseconds that the test assumes if it may not read an expiry setting. */
 const shortestLifetime = 2000
 
 const keyTypes = { group: 0, transaction: 1 } as const
@@ -76,8 +76,9 @@ export class Link {
 
   /** Set once something that the run relies on may have expired. */
   get expiry(): Hindered | undefined {
-    const [setting, { isGuess = false } = {}] = [...this.#expiries].find(([, { end }]) => end < performance.now()) ?? []
-    if (setting === undefined) return undefined
+    const expired = [...this.#expiries].find(([, { end }]) => end < performance.now())
+    if (expired === undefined) return undefined
+    const [setting, { isGuess }] = expired
     const effect = "is shorter than a run"
     return isGuess ? this.brokers.terms.settings.blame(setting, Boolean, effect) : new Hindered(`${setting} ${effect}`)
   }
@@ -159,7 +160,7 @@ export class Link {
   /** Asks again until the answer is good or the time is over, and returns the last answer. */
   async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
     const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
-    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+    for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       const answer = await ask()
       if (isGood(answer) || performance.now() > end + this.lines.waited) return answer
       await sleep(pause)

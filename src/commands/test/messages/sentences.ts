@@ -19,7 +19,10 @@ export const failsTest = ({ rule, isKnown }: Divergence): boolean => rule.kind =
 
 /** Violated guarantees first, then conventions, then all known divergences. */
 export function inOrder({ divergences }: TestReport): readonly Divergence[] {
-  const rank = (one: Divergence): number => (one.isKnown ? 2 : failsTest(one) ? 0 : 1)
+  const rank = (one: Divergence): number => {
+    if (one.isKnown) return 2
+    return failsTest(one) ? 0 : 1
+  }
   return divergences.toSorted((a, b) => rank(a) - rank(b))
 }
 
@@ -44,7 +47,8 @@ const limits = {
 export function findingText({ url, verdict, divergences }: TestReport): string {
   const broken = listed(brokenIn(divergences))
   const known = knownIn(divergences)
-  const found = divergences.some(failsTest) ? broken : broken === "" ? "no rule" : `no guarantee and ${broken}`
+  let found = broken
+  if (!divergences.some(failsTest)) found = broken === "" ? "no rule" : `no guarantee and ${broken}`
   const apart = known === 0 ? "" : ` apart from ${counted(known, "known divergence")}`
   return `${url} violates ${found}${apart}${limits[verdict]}`
 }

@@ -58,8 +58,10 @@ function withRemark(row: string, remark: string, look: Look): readonly string[] 
   return [row, ...paragraph(remark, look, "      ").map(look.paint.faint)]
 }
 
-export const ruleMark = ({ kind, checks, failures }: RuleResult): string =>
-  failures > 0 ? (kind === "guarantee" ? "✗" : marks.diverges) : marks[checks > 0 ? "passed" : "not checked"]
+export function ruleMark({ kind, checks, failures }: RuleResult): string {
+  if (failures > 0) return kind === "guarantee" ? "✗" : marks.diverges
+  return checks > 0 ? marks.passed : marks["not checked"]
+}
 
 /** Each rule, and how many responses were compared with it. */
 export function ruleLines(tested: Tested, { paint }: Look): readonly string[] {

@@ -57,7 +57,8 @@ export class Campaign {
         const suite = suites[begun % suites.length]
         if (suite === undefined) return
         const { spoilers, deadVersions: without } = this.tally
-        const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun++)
+        const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun)
+        begun += 1
         await this.#run({ calls: calls.filter(({ command }) => !spoilers.includes(command)), without })
         // Shrinking goes on beside the runs, so that neither waits for the other.
         if (shrinking.size >= parallel) continue
@@ -115,7 +116,7 @@ export class Campaign {
     for (const finding of findings) if (finding !== unanswered || this.suspects.length < 2) this.#keep(finding)
   }
 
-  /** While a finding waits, a shorter one takes its place. One that had little time to lag does not. */
+  /** While a finding waits, a shorter one takes its place. A read that may lag does not, because later runs retry it only briefly. */
   #keep(finding: Finding): void {
     const { id, calls, mayLag } = finding
     const known = this.findings.get(id)

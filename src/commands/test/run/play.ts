@@ -7,7 +7,16 @@ import type { Rule } from "../../../oracle/strict/core/rule.ts"
 import { allowedText, answerText, printable } from "../../../oracle/strict/core/text.ts"
 import type { SavedCase } from "../options.ts"
 import type { Line } from "../report.ts"
-import { type Client, Hindered, NoAnswer, NotOffered, type Reply, type Server, Stopped } from "../server.ts"
+import {
+  type Client,
+  Hindered,
+  NoAnswer,
+  NotOffered,
+  type Reply,
+  retryBackoff,
+  type Server,
+  Stopped,
+} from "../server.ts"
 
 const answered = protocolRules["requests-are-answered"]
 
@@ -147,7 +156,7 @@ export class Run {
   /** Sends a request, and again while its answer may still become right. */
   async #settled(exchange: Exchange, age: number): Promise<Reply & { readonly checks: readonly Check[] }> {
     const start = performance.now()
-    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+    for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       this.#watcher.onRequest?.()
       const waited = performance.now() - start
       const sent = await this.#client.send(exchange.f, exchange.request, age)

@@ -46,7 +46,7 @@ function weightiest(rules: readonly RuleResult[]): readonly RuleResult[] {
   return guarantees.length > 0 ? guarantees : rules
 }
 
-/** The hindrance that leaves a guarantee open, or that has ended the runs before they reached half of the guarantees. */
+/** The setting or ACL that leaves a guarantee unchecked, or that has ended the runs before they reached half of the guarantees. */
 function obstacleTo(all: readonly RuleResult[], hindrances: readonly Hindrance[]): string | undefined {
   const rules = weightiest(all)
   const isThin = 2 * rules.filter(({ checks }) => checks > 0).length < rules.length

@@ -4,6 +4,9 @@ import { cached } from "../../../support/collections.ts"
 import type { RuleResult } from "../report.ts"
 import type { Hindered } from "../server.ts"
 
+/** How many failures it takes before later runs avoid an API version or a command. One alone could be chance. */
+const failuresToAvoid = { version: 3, command: 5 }
+
 interface Count {
   all: number
   bad: number
@@ -11,10 +14,10 @@ interface Count {
 
 function count(counts: Map<string, Count>, name: string, isBad: boolean): void {
   const { all, bad } = counts.get(name) ?? { all: 0, bad: 0 }
-  counts.set(name, { all: all + 1, bad: bad + Number(isBad) })
+  counts.set(name, { all: all + 1, bad: isBad ? bad + 1 : bad })
 }
 
-/** How often a setting or a right stood in the way, and of which rules. */
+/** How often a setting or an ACL blocked a request, and which rules went unchecked. */
 export interface Hindrance {
   readonly reason: string
   readonly isGuess: boolean
@@ -56,11 +59,15 @@ export class Tally {
 
   /** The API versions that were tried a few times, and never answered. */
   get deadVersions(): readonly string[] {
-    return [...this.#messages].filter(([, { all, bad }]) => bad >= 3 && bad === all).map(([via]) => via)
+    return [...this.#messages]
+      .filter(([, { all, bad }]) => bad >= failuresToAvoid.version && bad === all)
+      .map(([via]) => via)
   }
 
   /** The commands that end most runs in which they stand. They would hide all that comes after them. */
   get spoilers(): readonly string[] {
-    return [...this.#commands].filter(([, { all, bad }]) => bad >= 5 && 2 * bad > all).map(([name]) => name)
+    return [...this.#commands]
+      .filter(([, { all, bad }]) => bad >= failuresToAvoid.command && 2 * bad > all)
+      .map(([name]) => name)
   }
 }

@@ -4,6 +4,7 @@ import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { Connection, type Listener, newTicket, type Ticket } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
 import type { Reach } from "../server.ts"
+import { retryBackoff } from "../server.ts"
 import { Turns } from "../turns.ts"
 import type { SessionKind } from "./terms.ts"
 
@@ -49,7 +50,7 @@ export class Dialer {
   /** A healthy server closes the connection while it is behind the session, or has too many connections. So this tries again. */
   async insist(...greeting: Parameters<Dialer["greet"]>): Promise<Greeted | "expired"> {
     const end = performance.now() + this.reach.timeout / 2
-    for (let pause = 5; ; pause = Math.min(2 * pause, 200)) {
+    for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       const greeted = await this.greet(...greeting).catch(asTrouble)
       if (!(greeted instanceof Trouble)) return greeted
       if (greeted.kind !== "closedByServer" || performance.now() > end) throw greeted

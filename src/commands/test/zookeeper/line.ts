@@ -81,7 +81,10 @@ export class Line {
     const isLate = this.#deadline()
     while (without(awaited, this.#events).length > 0 && !isLate()) await sleep(5)
     const events = [...this.#events]
-    if (!keep) [this.#events, this.#eventsBeforeAnswer] = [[], 0]
+    if (!keep) {
+      this.#events = []
+      this.#eventsBeforeAnswer = 0
+    }
     return { events, late: without(notYet, without(awaited, events)) }
   }
 
@@ -93,7 +96,11 @@ export class Line {
 
   async resume(server: number): Promise<Greeted | "expired"> {
     const greeted = await this.#dialer.insist(server, this.ticket, this.#lastZxid, this.#listener)
-    if (greeted !== "expired") [this.#server, this.#greeted, this.#cutAt] = [server, greeted, Number.POSITIVE_INFINITY]
+    if (greeted !== "expired") {
+      this.#server = server
+      this.#greeted = greeted
+      this.#cutAt = Number.POSITIVE_INFINITY
+    }
     return greeted
   }
 

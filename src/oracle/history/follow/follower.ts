@@ -40,6 +40,8 @@ export interface Follower<S, L> {
 
 /** All possible states are followed line by line while there are no more than this. */
 const few = 32
+/** The limit within one line. It is higher because hidden steps add states that the line then rules out. */
+const fewWithHiddenSteps = 8 * few
 
 /** After this many lines, the follower checks whether only a few states are left. */
 const linesBetween = 256
@@ -86,7 +88,7 @@ export function newFollower<S extends object, L>(
       if (quick.length === 1 && only !== undefined && observer.isSettled(only.state)) startFrom(quick)
     } else if (kept.length >= nextCheck) {
       nextCheck *= 2
-      const all = allStates(8 * few)
+      const all = allStates(fewWithHiddenSteps)
       if (all !== undefined) startFrom(all)
     }
     if (kept.length >= linesMax) startFrom(allStates())
@@ -96,7 +98,7 @@ export function newFollower<S extends object, L>(
   function followAll(line: L): Followed | undefined {
     if (keepsSteps || observer.isSettled !== undefined || kept.length > 0) return undefined
     if (sure === undefined || sure.length > few) return undefined
-    const all = finder.after(sure, line, count - 1, "thorough", 8 * few)
+    const all = finder.after(sure, line, count - 1, "thorough", fewWithHiddenSteps)
     if (all === undefined) return undefined
     if (all.length === 0) return "impossible"
     sure = all

@@ -13,7 +13,9 @@ export function newHash(): HashOf {
     if (typeof value !== "object" || value === null) return hashOfText(String(value))
     const known = byObject.get(value)
     if (known !== undefined) return known
-    const hash = Array.isArray(value) ? hashOfList(value) : isPlainRecord(value) ? hashOfRecord(value) : 0
+    let hash = 0
+    if (Array.isArray(value)) hash = hashOfList(value)
+    else if (isPlainRecord(value)) hash = hashOfRecord(value)
     byObject.set(value, hash)
     return hash
   }

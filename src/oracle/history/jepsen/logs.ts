@@ -22,11 +22,16 @@ export function logsIn(source: History, read: () => Iterable<Numbered>): History
       const invocation = open.get(process)
       if (type !== "invoke" && invocation === undefined)
         throw badHistory(source, number, `expected the end of an operation, and process ${process} has begun none`)
-      const events = type === "invoke" ? invoked(operation) : invocation ? completed(operation, invocation) : []
+      let events: ReturnType<Workload["invoked"]> = []
+      if (type === "invoke") events = invoked(operation)
+      else if (invocation) events = completed(operation, invocation)
       if (events === undefined) tally.add(operation)
       if (type === "invoke") open.set(process, events === undefined ? null : operation)
       else open.delete(process)
-      for (const event of events ?? []) yield { data: { process, ...event }, number: origins.push(number) }
+      for (const event of events ?? []) {
+        origins.push(number)
+        yield { data: { process, ...event }, number: origins.length }
+      }
     }
   }
 

@@ -72,7 +72,8 @@ function answerText({ event, request }: Line<KafkaEvent>, focus?: Focus): string
   if (request?.event.f === "metadata" && topics !== undefined) return leadersIn(topics)
   const mark = highWatermark === undefined ? "" : ` (high watermark ${highWatermark})`
   if (request?.event.f === "fetch") return `${records === undefined ? "ok" : recordsText(records, focus)}${mark}`
-  const given = offset === undefined ? "ok" : offset === -1 ? "none" : `offset ${offset}`
+  let given = "ok"
+  if (offset !== undefined) given = offset === -1 ? "none" : `offset ${offset}`
   return event.ifCommitted === true ? `${given}, if it commits` : given
 }
 

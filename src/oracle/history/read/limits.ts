@@ -16,10 +16,13 @@ export function unlessStopped<T>(work: () => T): T | undefined {
   }
 }
 
+/** `shouldStop` reads the clock, which is too slow to do for each item. */
+const stopCheckInterval = 20_000
+
 /** The items of a list. If it is long, and time is up meanwhile, this throws `ReadingStopped`. */
 export function* paced<T>(items: readonly T[], shouldStop: () => boolean): Iterable<T> {
   for (let at = 0; at < items.length; at += 1) {
-    if (at % 20_000 === 19_999 && shouldStop()) throw new ReadingStopped()
+    if ((at + 1) % stopCheckInterval === 0 && shouldStop()) throw new ReadingStopped()
     yield items[at] as T
   }
 }

@@ -24,7 +24,7 @@ const fieldsOf = (schema: unknown): readonly string[] =>
 /** A recorder may give each event fields of its own. */
 const namesMost = 10_000
 
-/** Names the fields and operations that are nearly known ones. With `mends`, it reads them as those. */
+/** Names the fields and operations that are nearly known ones. With `fixesTypos`, it reads them as those. */
 export function newNearMisses({ operations, notices }: Events, unused: Unused, mends: boolean) {
   const fields = new Map<string, readonly string[]>([
     ...Object.entries(operations).map(([f, { request, answer }]) => [f, [request, answer].flatMap(fieldsOf)] as const),

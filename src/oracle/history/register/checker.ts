@@ -10,6 +10,9 @@ import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./
 import { explained } from "./explain.ts"
 import { firstImpossible, type Impossible } from "./first-impossible.ts"
 
+/** Early checks while the history is read. They come at growing line counts, so that they add little to the final check. */
+const earlyChecks = { firstLine: 4_096, growth: 8 }
+
 /** Collects the accesses of each register, and looks for their order. */
 export function newRegisterChecker(
   { initial }: RegisterSettings,
@@ -20,18 +23,19 @@ export function newRegisterChecker(
   const open = new Map<number, Draft<Access>>()
   let doubted = 0
   let lines = 0
-  let nextLook = 4_096
+  let nextLook = earlyChecks.firstLine
 
-  /** A look at growing distances ends the reading soon after an early violation. */
+  /** Checks the lines so far, so that reading ends soon after an early violation. */
   function isViolated(): boolean {
-    nextLook *= 8
+    nextLook *= earlyChecks.growth
     const { findings, undecided } = judged(registers, initial, shouldStop)
     if (undecided.length > 0) nextLook = never
     return findings.length > 0
   }
 
   function requested({ number, event }: Line<RegisterEvent>): void {
-    const [from, to] = event.f === "read" ? [] : [event.f === "cas" ? event.from : undefined, event.value]
+    const from = event.f === "cas" ? event.from : undefined
+    const to = event.f === "read" ? undefined : event.value
     const { process } = event
     const access: Access = { request: number, answer: never, from, to, effect: "possible", process, error: undefined }
     const all = registers.get(partOf(event))

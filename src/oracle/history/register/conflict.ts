@@ -18,6 +18,8 @@ export const lineOf = ({ course, furthest }: Progress): number => course.moments
 
 /** The work that the trial of a short history may take without getting further. */
 const usualStepLimit = 10_000
+/** How many accesses shrinking may visit beyond two passes over the history. It bounds the time of an explanation. */
+const shrinkAllowance = 50_000
 
 /**
  * Some responses that have no order, and that end where a search is stuck. It tries more and more of the last ones. If the best
@@ -64,14 +66,16 @@ function answersAround(lines: ReadonlySet<number>, count: number, answered: read
 export function shrunk(conflict: readonly Access[], history: Accesses, options: SearchOptions): readonly Access[] {
   let core = conflict
   let rest = relyingOn(core, history)
-  let allowance = 50_000 + 2 * history.all.length
+  let allowance = shrinkAllowance + 2 * history.all.length
   for (let size = core.length >> 1; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
     for (let start = 0; start < core.length - 1 && allowance > 0 && !options.shouldStop(); ) {
       const fewer = core.toSpliced(start, Math.min(size, core.length - 1 - start))
       const shorter = relyingOn(fewer, rest)
       allowance -= rest.all.length
-      if (isImpossible(shorter, options, usualStepLimit)) [core, rest] = [fewer, shorter]
-      else start += size
+      if (isImpossible(shorter, options, usualStepLimit)) {
+        core = fewer
+        rest = shorter
+      } else start += size
     }
   return core
 }

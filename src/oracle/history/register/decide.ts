@@ -4,6 +4,9 @@ import { type Course, courseOf, type WritePool } from "./search/course.ts"
 import { newSearch, type SearchOptions } from "./search/search.ts"
 import { hasEnough, listOf } from "./search/used.ts"
 
+/** Steps without progress before the first look for a small conflict. The limit doubles, so that these looks become rarer. */
+const firstStepLimit = 2_000
+
 /** Whether the responses about one register are linearizable: whether one order of all operations explains them. */
 export interface Decision extends Progress {
   readonly outcome: "found" | "impossible" | "given up"
@@ -31,7 +34,7 @@ export function decide(history: Accesses, shouldStop: () => boolean): Decision {
 /** A search that is stuck would try every order of the whole past. Mostly a few answers show that none can help. */
 function searchOrder(history: Accesses, course: Course, options: SearchOptions): Decision {
   const search = newSearch(course, options)
-  for (let stepLimit = 2_000; ; stepLimit *= 2) {
+  for (let stepLimit = firstStepLimit; ; stepLimit *= 2) {
     const outcome = search.run(stepLimit)
     const progress = { course, furthest: search.furthest(), options }
     if (outcome === "found" || outcome === "impossible") return { outcome, ...progress }

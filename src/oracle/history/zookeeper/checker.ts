@@ -23,7 +23,12 @@ export function newZooKeeperChecker(
   const lines: Line<ZooKeeperEvent>[] = []
   /** Many listings have the same names, and a long history should keep each once. */
   const names = new Map<string, string>()
-  const shared = (name: string): string => names.get(name) ?? (names.set(name, name).get(name) as string)
+  function shared(name: string): string {
+    const known = names.get(name)
+    if (known !== undefined) return known
+    names.set(name, name)
+    return name
+  }
 
   function end(): Checked {
     const events = Array.from(paced(lines, shouldStop), ({ event }) => event)

@@ -14,7 +14,7 @@ export interface Call {
 
 /** What it takes to generate and shrink the calls of a command. */
 export interface Generated {
-  /** How often it is drawn, beside the other commands of a run. */
+  /** How often it is generated, relative to the other commands of a run. */
   readonly weight: number
   readonly takes: { readonly [name: string]: fc.Arbitrary<Argument> }
 }

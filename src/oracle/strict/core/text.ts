@@ -28,7 +28,9 @@ export function printable(text: string): string {
 
 /** The fields of a response that an expectation is about. Without one, those of the first expectation. */
 export function answerText({ expect }: Exchange, answer: Fields, about: Expectation | undefined = expect[0]): string {
-  const shown = answer.error === undefined ? (about === undefined ? [] : fieldsOf(about)) : ["error"]
+  let shown: readonly string[] = []
+  if (answer.error !== undefined) shown = ["error"]
+  else if (about !== undefined) shown = fieldsOf(about)
   const given = shown.filter((field) => answer[field] !== undefined)
   return printable(fieldsText(Object.fromEntries(given.map((field) => [field, answer[field]])))) || "ok"
 }

@@ -12,7 +12,12 @@ type Expected = Expectation<Operations["events"]["answer"]>
 
 /** Removes one occurrence for each of `others`. */
 export function without(events: Events, others: Events): Events {
-  return others.reduce((left, one) => (left.includes(one) ? left.toSpliced(left.indexOf(one), 1) : left), events)
+  let left = events
+  for (const one of others) {
+    const index = left.indexOf(one)
+    if (index !== -1) left = left.toSpliced(index, 1)
+  }
+  return left
 }
 
 const textsOf = (due: readonly Due[]): Events => due.map(({ event }) => event)

@@ -60,7 +60,8 @@ function* readCurrent(state: State, session: Session, operation: Read, verified?
   const answer = yield* ask(f, { session: session.number, operation }, { says, expect, writes })
   learnStat(state, path, answer)
   if (!watch || answer.error !== undefined) return
-  addWatch(state, session, { kind: f === "children" ? f : shown.exists === false ? "exists" : "data", path })
+  const nodeWatch = shown.exists === false ? "exists" : "data"
+  addWatch(state, session, { kind: f === "children" ? f : nodeWatch, path })
 }
 
 function detailsOf(state: State, { f, path }: Read): readonly Expected[] {

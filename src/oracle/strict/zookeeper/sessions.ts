@@ -38,7 +38,8 @@ export function* sessionOf(state: State, client: number): Steps<Session> {
   const open = state.sessions.get(client)
   if (open?.cutAt !== undefined) yield* resume(state, open, open.cutAt)
   if (open !== undefined) return open
-  const number = ++state.sessionCount
+  state.sessionCount += 1
+  const number = state.sessionCount
   const server = client % state.offer.servers
   const session: Session = {
     number,

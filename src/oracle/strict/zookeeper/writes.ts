@@ -85,7 +85,10 @@ function multiExpectations(state: State, session: Session, parts: readonly Part[
     ]
   }
   const refusal = multiRules[failed.f === "check" ? "check-guards-a-multi" : "multi-fails-with-any-part"]
-  const results = parts.map((_, at) => (at < done.length ? "Ok" : at === done.length ? error : "RuntimeInconsistency"))
+  const results = parts.map((_, at) => {
+    if (at < done.length) return "Ok"
+    return at === done.length ? error : "RuntimeInconsistency"
+  })
   return [
     [failsAlone(failed) ? refusal : depends, anyError(error)],
     [multiRules["multi-names-the-error"], { error }],

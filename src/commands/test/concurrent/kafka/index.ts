@@ -12,6 +12,9 @@ import { createTopics, isWholeAt, type Topics } from "./topics.ts"
 import { type Clients, startClients } from "./workload/clients.ts"
 import { readOffsets, readPartition, writeOne } from "./workload/final-reads.ts"
 
+/** How long a final read may lag, as a divisor of the request timeout. Several reads must fit into the phase. */
+const lagDivisor = 5
+
 const oneReplica =
   "The partitions have one replica. Kafka acknowledges a write before it is on the disk. So one replica keeps its records when " +
   "its process is killed, but may lose the last ones when its machine loses power. After such a fault, Kafka fails this test too."
@@ -90,7 +93,7 @@ export class KafkaWorkload implements Workload {
   }
 
   async readToEnd(deadline: Deadline): Promise<void> {
-    const lag = this.#assignment.timeout / 5
+    const lag = this.#assignment.timeout / lagDivisor
     let count = 0
     const reader = (): Router => this.#connect(`final${++count}`)
     await Promise.all([

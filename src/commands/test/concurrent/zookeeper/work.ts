@@ -4,6 +4,9 @@ import { after } from "../deadline.ts"
 import { endless, pick } from "../random.ts"
 import { operationOf, type Step, steps, type Uses, within } from "./steps.ts"
 
+/** How many session timeouts a client stays away. A server expires a session only at its next tick, so one is too few. */
+const timeoutsToExpire = 1.5
+
 export interface Work {
   readonly seed: number
   readonly name: string
@@ -37,10 +40,11 @@ export async function work(
     if (next.f === "close") await client.close()
     else if (!isRequest) {
       client.drop()
-      const isExpired = after(next.f === "expire" && mayExpire ? 1.5 * sessionTimeout : 0)
+      const isExpired = after(next.f === "expire" && mayExpire ? timeoutsToExpire * sessionTimeout : 0)
       while (!isExpired() && !isOver()) await sleep(20)
     } else if (next.f !== "sync" || (await client.canSync())) {
-      open.push(client.run(operationOf(next, root, `${name}.${++written}`)))
+      written += 1
+      open.push(client.run(operationOf(next, root, `${name}.${written}`)))
       unanswered = next.isCut ? { ...next, isCut: false } : undefined
       if (next.isCut) client.drop()
       if (!next.isPipelined) await Promise.all(open.splice(0))

@@ -39,7 +39,7 @@ export function classicCalls(link: Link, roster: Roster): Calls<keyof ClassicOpe
       roster.add(group, opening.group)
       link.note("JoinGroup", opening.link.version("JoinGroup"))
       const round = await opening.round
-      // A quota stretches the time in which Kafka may drop the new group: see `found`.
+      // A quota stretches the time in which Kafka may drop the new group: see `joinFirst`.
       const { throttling } = opening.link.lines
       if (round.error === "UNKNOWN_MEMBER_ID" && throttling !== undefined) throw throttling
       link.relyOn("group.max.session.timeout.ms", link.brokers.terms.sessionTimeout - ageOf(opening))

@@ -27,7 +27,10 @@ function join(link: Link, group: Group, member: Joiner, channel: number): Promis
   const { name, instance, rebalanceTimeout } = member
   const { terms } = link.brokers
   const sessionTimeoutMs = terms.sessionTimeout
-  const minVersion = instance === undefined ? Number(rebalanceTimeout !== undefined) : 5
+  // Version 1 added the rebalance timeout, and version 5 the instance id.
+  let minVersion = 0
+  if (rebalanceTimeout !== undefined) minVersion = 1
+  if (instance !== undefined) minVersion = 5
   const sending = { minVersion, channel: `member ${channel}`, waits: initialDelay(terms) }
   const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sending) >= 4
   const send = async (broker: number): Promise<Answers["JoinGroup"]> => {
@@ -55,7 +58,7 @@ function join(link: Link, group: Group, member: Joiner, channel: number): Promis
   return joined
 }
 
-/** The answers side by side. */
+/** Merges the JoinGroup responses of one rebalance. */
 async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]): Promise<Answer<Round>> {
   const joined = await allUnlessRefused(joins)
   if ("error" in joined) return joined

@@ -16,7 +16,8 @@ type Fetch = OffsetOperations["fetchOffsets"]
 const firstVersion = 1
 
 /** The lowest version that has all the features which a request uses. */
-const since = (...versions: readonly (number | false)[]): number => Math.max(firstVersion, ...versions.map(Number))
+const since = (...versions: readonly (number | false)[]): number =>
+  Math.max(firstVersion, ...versions.filter((version) => version !== false))
 
 const topicOf = (link: Link) => ({ name: link.topic, topicId: topicIdOf(link) ?? uuid.fallback })
 

@@ -10,6 +10,8 @@ import { fetchOne, refuseThrottled, requestFor, resultIn, versionsFor } from "./
 const headStart = 20
 
 const channel = "waiting"
+/** A fetch that took this share of its maximum wait has waited in full. Timers are not exact. */
+const fullWaitShare = 0.95
 
 export function waitingCalls(link: Link): Calls<"startFetch" | "awaitFetch"> {
   let open: { readonly answer: Promise<Answer<Fetched>>; readonly start: number; readonly wait: number } | undefined
@@ -29,7 +31,7 @@ export function waitingCalls(link: Link): Calls<"startFetch" | "awaitFetch"> {
       const isTelling = performance.now() - start < wait / 4
       const { error, records = [] } = await answer
       if (error !== undefined) return { error }
-      return isTelling ? { records, waitedInFull: performance.now() - start >= 0.95 * wait } : {}
+      return isTelling ? { records, waitedInFull: performance.now() - start >= fullWaitShare * wait } : {}
     },
   }
 }

@@ -29,16 +29,19 @@ export async function learnTerms(brokers: Brokers, shouldStop: () => boolean): P
     if (bars.creation !== undefined) return
     bars.records = await barTo(() => tryRecords(link, calls))
     bars.largeRecords = barToLargeRecords(terms)
-    ;[bars.groups, bars.transactions] = await Promise.all(
-      [learnGroups, learnTransactions].map((learn) => barTo(() => learn(link, calls))),
-    )
+    const [groups, transactions] = await Promise.all([
+      barTo(() => learnGroups(link, calls)),
+      barTo(() => learnTransactions(link, calls)),
+    ])
+    bars.groups = groups
+    bars.transactions = transactions
     if (link.seen !== undefined) await tryDeleting()
   } finally {
     await link.close()
   }
 }
 
-/** What lawfully stands in the way of some requests. The runs will meet any other failure again, and report it. */
+/** The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them. */
 async function barTo(work: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await work()

@@ -59,7 +59,7 @@ export class Settings {
     return value === undefined ? undefined : printable(`${name}=${value}`)
   }
 
-  /** A hindrance, if the setting passes the test or is hidden. `effect` completes a sentence that begins with the setting. */
+  /** An error that blames a setting, if the setting passes the test or is hidden. `effect` completes a sentence that begins with the setting. */
   blame(name: string, test: (value: string) => boolean, effect: string): Hindered | undefined {
     const shown = this.shown(name, test)
     if (shown !== undefined) return new Hindered(`${shown} ${effect}`)

@@ -20,7 +20,7 @@ export interface Blame extends Focus {
   readonly isAtEnd?: boolean
 }
 
-/** The earliest blame of each kind. */
+/** The earliest violation of each kind. */
 export interface Blames {
   add(blame: Blame): void
   all(): readonly Blame[]
@@ -43,14 +43,14 @@ const lineOf = ({ matters }: Blame): number =>
 
 const names = Object.keys(properties)
 
-/** Of two blames of one answer, a record that nobody sent comes first: it explains the other. */
+/** Of two violations by one response, a record that nobody sent comes first: it explains the other. */
 const rankOf = ({ property, matters }: Blame): number =>
   property === "consumers-read-what-was-sent" && matters.length === 1 ? -1 : names.indexOf(property)
 
 const inOrder = (a: Blame, b: Blame): number =>
   Number(a.isAtEnd === true) - Number(b.isAtEnd === true) || lineOf(a) - lineOf(b) || rankOf(a) - rankOf(b)
 
-/** The blames in the order of their lines. All their operations are read again in one pass, if there is time. */
+/** The violations in the order of their lines. All their operations are read again in one pass, if there is time. */
 export function findingsOf(blames: Blames, { operationsAt }: Surroundings<KafkaEvent>): readonly Finding[] {
   const sorted = blames.all().toSorted(inOrder)
   const places = sorted.flatMap(placesOf)

@@ -114,7 +114,8 @@ export function newConsumers(cluster: Cluster) {
     const partition = partitionOf(cluster, name)
     const log = firmLog(cluster, partition)
     const position = log && held?.position
-    const [[offset], [last]] = [records[0], records.at(-1)] as [ShownRecord, ShownRecord]
+    const [offset] = records[0] as ShownRecord
+    const [last] = records.at(-1) as ShownRecord
     if (held?.position === undefined) {
       const reached = Math.max((partition.polledTo?.offset ?? -1) + 1, partition.jumpedTo)
       starts.push({ ...read, partition, offset, given: held?.given, reached: isPrompt && held ? reached : undefined })
@@ -162,7 +163,7 @@ export function newConsumers(cluster: Cluster) {
     notified({ number, event: { process, f, group, generation, partitions = [] } }: Line<KafkaEvent>): void {
       const consumer = consumerOf(process)
       if (f === "assigned") joins(consumer)
-      // A consumer that closes gives up its partitions, and that does not excuse it.
+      // A consumer that closes gives up its partitions, but must still have read them to the end.
       else if (f === "revoked")
         closed.push(...stopsOf(consumer).filter(({ partition }) => partitions.includes(partition)))
       for (const name of partitions)
@@ -188,7 +189,8 @@ export function newConsumers(cluster: Cluster) {
       if (held === undefined) return
       const after = offset === undefined ? "earliest" : "seek"
       held.position = type === "ok" && next !== undefined ? { next, by, after } : undefined
-      held.given = consumerOf(process).idle = undefined
+      held.given = undefined
+      consumerOf(process).idle = undefined
     },
     polls({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {
       if (event.beforeCommit === true && transaction !== undefined) preceded.set(number, transaction)

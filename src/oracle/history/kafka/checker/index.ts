@@ -19,7 +19,7 @@ import { witnessOf } from "./witness.ts"
 /** The rules need a fraction of a second for so many lines, so they run also when time is up. */
 const quickLines = 200_000
 
-/** What a client does by itself, and what only takes writes back. */
+/** Operations whose success shows no progress: they are local to the client, or only undo writes. */
 const showNothing = ["assign", "subscribe", "seek", "begin", "abort"]
 
 /**

@@ -33,7 +33,7 @@ export function newTransactions(notes: Notes): Transactions {
   const lastUsed = new Map<string, Producer>()
   /** By transactional id: of the producers that have begun a transaction, the one with the newest instance. */
   const owners = new Map<string, Producer>()
-  /** Transactions without a commit or an abort, and those of them that a commit of nobody may have ended. */
+  /** Transactions without a commit or an abort, and those of them that an unmatched commit may have ended. */
   const unended = new Map<Transaction, string | undefined>()
   const guessed = new Set<Transaction>()
   /** By transactional id: of the instances that are initialised, the one that asked last. */
@@ -58,7 +58,8 @@ export function newTransactions(notes: Notes): Transactions {
     const last = lastUsed.get(process)
     if (id === undefined || id === last?.id) return last
     const own = producers.get(JSON.stringify([process, id]))
-    return (own?.instance && own) ?? owners.get(id) ?? (last?.id === undefined ? last : undefined)
+    if (own?.instance !== undefined) return own
+    return owners.get(id) ?? (last?.id === undefined ? last : undefined)
   }
 
   /** A commit or an abort of no known producer may be that of any open transaction whose id does not rule it out. */
@@ -97,7 +98,8 @@ export function newTransactions(notes: Notes): Transactions {
       }
       all.push(transaction)
       unended.set(transaction, id)
-      producer.open = producer.latest = transaction
+      producer.open = transaction
+      producer.latest = transaction
       if (id !== undefined && (producer.instance?.by ?? begin)[0] >= (owners.get(id)?.instance?.by[0] ?? 0))
         owners.set(id, producer)
     },
@@ -113,7 +115,9 @@ export function newTransactions(notes: Notes): Transactions {
       }
       ending.set(number, transaction)
       unended.delete(transaction)
-      if (event.f !== "commit" || (transaction.commit !== undefined && !guessed.delete(transaction))) return
+      if (event.f !== "commit") return
+      const wasGuessed = guessed.delete(transaction)
+      if (transaction.commit !== undefined && !wasGuessed) return
       transaction.commit = [number]
       transaction.successor = transaction.instance && successorOf(transaction.instance)
     },

@@ -24,7 +24,7 @@ export interface SearchOptions {
   readonly start?: State | undefined
 }
 
-/** Before it uses an unanswered write, the search goes back so many moments to do without. A later answer may need the write. */
+/** The search backtracks this many moments before it uses up an unanswered write, because a later response may need that write. */
 const detour = 64
 
 /** The memory of a search, in open accesses of all its states. A state without any counts as `stateSize`. */
@@ -33,6 +33,8 @@ const stateSize = 30
 
 /** When memory is full, the search keeps its best order up to so many moments before the end, and forgets all others. */
 const momentsKept = 2_000
+/** `shouldStop` reads the clock, which is too slow to do at each step. */
+const stopCheckInterval = 1_000
 
 /** Depth first with a memo. A task finds a state, or adds more tasks. */
 export function newSearch(course: Course, { isCounted, shouldStop, start }: SearchOptions): Search {
@@ -65,12 +67,12 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
     const { at, isPreparing, due } = state
     if (!isHopeless(course, state, moment)) {
       for (const access of openMoves(course, state, moment)) agenda.add(at, () => afterEffect(course, state, access))
-      if (course.pools.size > 0) agenda.add(at - detour, () => void offerPools(state, moment))
+      if (course.pools.size > 0) agenda.add(at - detour, () => offerPools(state, moment))
     }
     if (!isPreparing && !due.includes(moment.access)) agenda.add(at, () => afterDropping(course, state, moment.access))
   }
 
-  function offerPools(state: State, moment: Moment): void {
+  function offerPools(state: State, moment: Moment): undefined {
     const moves = poolMoves(course, state, moment)
     work += moves.length
     for (const { pool, distance } of moves) {
@@ -85,14 +87,17 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
     for (let pause = 0; work < limit; work += 1) {
       if (work >= pause) {
         if (shouldStop() || (size > sizeMax && !forget())) return "given up"
-        pause = work + 1_000
+        pause = work + stopCheckInterval
       }
       const task = agenda.next()
       if (task === undefined) return forgottenAt === 0 ? "impossible" : "given up"
       const state = task()
       if (state === undefined || !memo.add(state)) continue
       size += stateSize + state.due.length + state.usable.length
-      if (state.at > furthest.at) [furthest, limit] = [state, work + stepLimit]
+      if (state.at > furthest.at) {
+        furthest = state
+        limit = work + stepLimit
+      }
       const moment = course.moments[state.at]
       if (moment === undefined) return "found"
       expand(state, moment)

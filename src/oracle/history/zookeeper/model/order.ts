@@ -25,7 +25,7 @@ export interface Change extends Place {
 
 /**
  * What clients can tell of the order of changes. A store like ZooKeeper makes one change after another, but two clients
- * that write at the same time do not learn whose change came first. So this is a partial order. It stays free of circles,
+ * that write at the same time do not learn whose change came first. So this is a partial order. It stays free of cycles,
  * and then a total order exists that explains everything.
  */
 export interface Order {
@@ -113,7 +113,7 @@ const isSame = (place: Place, clock: Clock, also: readonly ChangeId[]): boolean 
   place.also.length === also.length &&
   place.also.every((id, index) => id === also[index])
 
-/** A time at which a place certainly had not come yet, or only just. */
+/** The best known lower bound for the clock at a place. */
 export function clockBefore(order: Order, { clock, also }: Place): Clock {
   let sum = clock
   for (const id of also) {

@@ -86,7 +86,8 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
   }
 
   function isNextNumber(name: Path): boolean {
-    const [number = -1, last = -1] = [numberIn(name), numbers.get(parentOf(name))]
+    const number = numberIn(name) ?? -1
+    const last = numbers.get(parentOf(name)) ?? -1
     numbers.set(parentOf(name), number)
     return number > last
   }

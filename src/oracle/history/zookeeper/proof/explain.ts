@@ -34,7 +34,7 @@ export function explained(problem: Problem, proof: Proof): HistoryViolation {
   }
 }
 
-/** More answers than a reader can hold against each other. */
+/** An explanation with more responses than this is hard to read. */
 const many = 8
 
 /** The lines nearby can be impossible for a tangled reason, where the whole past of one node gives a plain one. */

@@ -37,7 +37,10 @@ export function rightAnswers(problem: Problem, step: Step, effort: Effort): read
 function answerToRead(tree: Tree, node: Node, f: string | undefined): string | undefined {
   const { value, version, isListed } = node.known
   const exists = tree.exists(node)
-  if (exists !== true) return exists === false ? (f === "exists" ? "it does not exist" : "NoNode") : undefined
+  if (exists !== true) {
+    if (exists === undefined) return undefined
+    return f === "exists" ? "it does not exist" : "NoNode"
+  }
   if (f !== "children") return shownText({ version, value: f === "get" ? (value as string | undefined) : undefined })
   const names = [...(node.children?.values() ?? [])].filter(({ known }) => known.exists).map(({ name }) => name)
   return isListed && !names.some((name) => name.includes("\0")) ? `[${names.sort().join(", ")}]` : undefined

@@ -49,7 +49,8 @@ export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan,
     if (!exists) return canCome(node, line)
     if (!facts.exists) return canGo(node, line)
     const { version, cversion, value = facts.value } = node.known
-    const times = version === undefined ? 0 : version === notVersion ? 1 : (facts.version ?? version) - version
+    let times = 0
+    if (version !== undefined) times = version === notVersion ? 1 : (facts.version ?? version) - version
     const other = value === facts.value ? undefined : facts.value
     const isPast = times < 0 || (cversion !== undefined && cversion > (facts.cversion ?? cversion))
     if (!isPast && ((times === 0 && other === undefined) || canBeSet(node, task, times, other))) return true

@@ -82,7 +82,9 @@ export function newOptions(
       next && next.item.step.after <= line && hasRoom(next.item) ? next.item : [],
     )
     next.sort((a, b) => a.step.line - b.step.line)
-    const best = low !== undefined && next.includes(low) ? low : next[0] === first ? first : undefined
+    let best: Task | undefined
+    if (low !== undefined && next.includes(low)) best = low
+    else if (next[0] === first) best = first
     if (best !== undefined) yield best
     const isNear = (task: Task) => areRelated(task.step, first.step)
     const hidden = hiddenSteps().filter(hasRoom)
@@ -99,7 +101,10 @@ export function newOptions(
 }
 
 /** The change with a zxid comes before the reads with that zxid. */
-const rankOf = ({ zxid, kind }: Step): number => (zxid === undefined ? never : 2 * zxid - Number(kind === "change"))
+function rankOf({ zxid, kind }: Step): number {
+  if (zxid === undefined) return never
+  return kind === "change" ? 2 * zxid - 1 : 2 * zxid
+}
 
 /** Whether a step is likely to be the one that another waits for. */
 function areRelated(one: Step, other: Step): boolean {

@@ -6,6 +6,7 @@ import { newLookahead } from "./lookahead.ts"
 import type { Plan, Task } from "./plan.ts"
 import { refuses } from "./refusing.ts"
 import type { Trail } from "./trail.ts"
+import { fingerprintKeys } from "./trail.ts"
 import type { Node, Tree } from "./tree.ts"
 import { newWatching } from "./watching.ts"
 import { deletes, type Writing, writes } from "./writing.ts"
@@ -20,7 +21,7 @@ export interface Choices {
 /** Gives a step the next place in the order. Returns whether it fits there; if not, the trail must go back. */
 export type Place = (task: Task, choices: Choices) => boolean
 
-/** The nodes whose future an event changes. A sequential node ends all chances of the name before its own. */
+/** The nodes to check with the lookahead after an event. Once a sequential node exists, the number before it can no longer be used. */
 function concerned(node: Node, event: EventType): readonly (Node | undefined)[] {
   if (event === "NodeDataChanged") return [node]
   const { parent, name, number, known } = node
@@ -38,7 +39,7 @@ export function newPlace(
 ): Place {
   const lookahead = newLookahead(tree, plan, depth)
   const watching = newWatching(trail, tree, plan, finish)
-  const feature = -2
+  const feature = fingerprintKeys.task
 
   function finish(task: Task): void {
     trail.set(task, "isDone", true)

@@ -3,7 +3,7 @@ import { newNames } from "./names.ts"
 import { type Limits, newOptions } from "./options.ts"
 import { type Choices, newPlace } from "./placing.ts"
 import { planOf, type Task } from "./plan.ts"
-import { newTrail } from "./trail.ts"
+import { fingerprintKeys, newTrail } from "./trail.ts"
 import { type Node, newTree, type Start, type Tree } from "./tree.ts"
 
 /** A history, or a part of one that allows at least as much. */
@@ -51,7 +51,10 @@ interface Fork {
   readonly tries: Iterator<boolean>
 }
 
+/** Each suspect adds excerpts that a proof must search. */
 const suspectsMax = 8
+/** `shouldStop` reads the clock, which is too slow to do at each step. */
+const stopCheckInterval = 64
 
 /**
  * Looks for one order of all steps, depth first. Zxids leave hardly any choice, and neither do versions. A read that fits is
@@ -84,7 +87,9 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     const choices: Choices = {
       pick(count) {
         picks[at] ??= { index: 0, count }
-        return picks[at++]?.index ?? 0
+        const index = picks[at]?.index ?? 0
+        at += 1
+        return index
       },
       nameFor(write) {
         const known = names(write, effort.breadth + 1)
@@ -97,7 +102,12 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
       const fits = place(task, choices)
       if (fits) placed.push(task.step)
       yield fits
-      while (picks.length > 0 && ++(picks.at(-1) as { index: number }).index === picks.at(-1)?.count) picks.pop()
+      // Moves to the next combination of picks, the last one first.
+      for (let last = picks.at(-1); last !== undefined; last = picks.at(-1)) {
+        last.index += 1
+        if (last.index !== last.count) break
+        picks.pop()
+      }
     } while (picks.length > 0)
   }
 
@@ -105,7 +115,7 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     for (const task of options.all()) yield* triesOf(task)
   }
 
-  /** Places a look now if that takes no possibility from any other step. */
+  /** Places a read-only step now if that takes no possibility from any other step. */
   function placesAtOnce(task: Task): boolean {
     const { kind, after, zxid = 0, watches, isWrite, session } = task.step
     if (kind !== "look" || after > options.frontier() || zxid > tree.now.zxid || watches.length > 0) return false
@@ -126,7 +136,11 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     for (let before = -1; before !== options.frontier(); ) {
       before = options.frontier()
       options.advance()
-      for (const client of options.clients()) while (client.next !== undefined && placesAtOnce(client.next.item));
+      for (const client of options.clients())
+        while (client.next !== undefined) {
+          const isPlaced = placesAtOnce(client.next.item)
+          if (!isPlaced) break
+        }
     }
   }
 
@@ -144,7 +158,7 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
       Object.assign(furthest, { line: first.step.line, tries: 0, suspects })
     }
     const mark = trail.mark()
-    trail.toggle(-3, tree.now.zxid)
+    trail.toggle(fingerprintKeys.zxid, tree.now.zxid)
     const print = trail.fingerprint()
     trail.backTo(mark)
     if (!dead.has(print)) forks.push({ mark, print, placed: placed.length, tries: allTries() })
@@ -161,7 +175,7 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     for (let fork = forks.at(-1), count = 1; fork !== undefined; fork = forks.at(-1), count += 1) {
       furthest.tries += 1
       if (furthest.tries > stepLimit) return { kind: "stuck", ...furthest, resume }
-      if (count % 64 === 0 && effort.shouldStop()) return { kind: "stuck", ...furthest }
+      if (count % stopCheckInterval === 0 && effort.shouldStop()) return { kind: "stuck", ...furthest }
       trail.backTo(fork.mark)
       placed.length = fork.placed
       const { done, value: fits } = fork.tries.next()

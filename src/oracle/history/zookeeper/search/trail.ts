@@ -1,3 +1,6 @@
+/** The features of a fingerprint that are not nodes. They are negative, because a node uses its id. */
+export const fingerprintKeys = { watch: -1, task: -2, zxid: -3 } as const
+
 /** Makes every change of a search, so that the search can go back to an earlier state. */
 export interface Trail {
   set<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): void
@@ -33,7 +36,8 @@ export function newTrail(): Trail {
       while (log.length > mark) {
         const value = log.pop()
         const key = log.pop() as string
-        ;(log.pop() as Record<string, unknown>)[key] = value
+        const object = log.pop() as Record<string, unknown>
+        object[key] = value
       }
     },
   }

@@ -65,7 +65,7 @@ export interface Start {
 /** The one tree that a search changes, and takes back. */
 export interface Tree {
   readonly isFlat: boolean
-  /** The last zxid, or the lowest that it can be. `lessons` grows whenever an answer shows something unknown. */
+  /** The last zxid, or the lowest that it can be. `learnedFacts` grows whenever an answer shows something unknown. */
   readonly now: { zxid: number; lessons: number }
   all(): Iterable<Node>
   nodeAt(path: string): Node
@@ -119,7 +119,9 @@ export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): 
   }
 
   function put(node: Node, known: Known): void {
-    const more = Number(known.exists === true) - Number(node.known.exists === true)
+    let more = 0
+    if (known.exists === true) more += 1
+    if (node.known.exists === true) more -= 1
     if (more !== 0 && node.parent !== undefined) trail.set(node.parent, "count", node.parent.count + more)
     if (node.hash !== 0) trail.toggle(node.id, node.hash)
     trail.set(node, "known", known)

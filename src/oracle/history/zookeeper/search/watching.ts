@@ -2,6 +2,7 @@ import { type EventType, eventFor } from "../model/watches.ts"
 import type { Watch } from "../steps/step.ts"
 import type { Plan, Task } from "./plan.ts"
 import type { Trail } from "./trail.ts"
+import { fingerprintKeys } from "./trail.ts"
 import type { Node, Tree } from "./tree.ts"
 import type { Happening } from "./writing.ts"
 
@@ -21,12 +22,14 @@ interface Armed {
 /** `finish` gives an event its place. */
 export function newWatching(trail: Trail, tree: Tree, plan: Plan, finish: (task: Task) => void): Watching {
   const byNode = new Map<Node, { all: readonly Armed[] }>()
-  const feature = -1
+  const feature = fingerprintKeys.watch
 
   /** The watches that a change fires, each with the events that it can send. A multi can give it several. */
   function triggered(happenings: readonly Happening[]): ReadonlyMap<Armed, readonly EventType[]> {
     const found = new Map<Armed, readonly EventType[]>()
-    const add = (one: Armed, type: EventType | undefined) => type && found.set(one, [...(found.get(one) ?? []), type])
+    const add = (one: Armed, type: EventType | undefined) => {
+      if (type !== undefined) found.set(one, [...(found.get(one) ?? []), type])
+    }
     for (const { node, event } of happenings) {
       for (const one of byNode.get(node)?.all ?? []) add(one, eventFor(one.watch, event))
       if (event === "NodeDataChanged" || node.parent === undefined) continue

@@ -35,7 +35,9 @@ function* watchSome(state: State, session: Session, { f, place, isBlind }: Watch
 function* change(state: State, near: string, { writer, isBelow, removes }: Changed): Steps {
   const tree = treeOf(state)
   const path = isBelow && tree.nodes[near] ? childOf(near, children(tree, near)[0] ?? "x") : near
-  const f = tree.nodes[path] === undefined ? "create" : removes && path !== "/" ? "delete" : "set"
+  let f: "create" | "delete" | "set" = "set"
+  if (tree.nodes[path] === undefined) f = "create"
+  else if (removes && path !== "/") f = "delete"
   yield* write(state, yield* sessionOf(state, writer), partAt(state, f, path))
 }
 

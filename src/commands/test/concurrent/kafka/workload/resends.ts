@@ -9,6 +9,12 @@ import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
 import { batchSize, repeat, type Work } from "./work.ts"
 
+/** How often a batch is sent before the producer gives up. The backoff, in milliseconds, grows with each try. */
+const maxTries = 5
+const backoffStep = 100
+/** Resends choose among this many recent batches, so that some are older than the five that a partition remembers. */
+const resendWindow = 20
+
 const steps = fc.record({
   f: weighted([10, "write"], [3, "lose the answer"], [6, "send an old batch"], [1, "raise the epoch"]),
   /** Picks a partition, or an old batch. */
@@ -45,8 +51,8 @@ class IdempotentProducer {
     const sequence = this.#sequences.get(partition) ?? 0
     const values = this.#router.client.newValues(count)
     const batch = { partition, values, producer: { id: this.#id, epoch: this.#epoch, sequence } }
-    for (let tries = 0; tries < 5; tries += 1) {
-      await sleep(tries * 100)
+    for (let tries = 0; tries < maxTries; tries += 1) {
+      await sleep(tries * backoffStep)
       if (!(await this.#send(batch, tries === 0 ? firstTry : {}))) continue
       this.#sequences.set(partition, sequence + count)
       this.#acknowledged.push(batch)
@@ -58,7 +64,7 @@ class IdempotentProducer {
 
   /** A partition remembers five batches of the present epoch. It refuses older ones. */
   async sendAgain(drawn: number): Promise<void> {
-    if (this.#acknowledged.length > 0) await this.#send(pick(this.#acknowledged.slice(-20), drawn), {})
+    if (this.#acknowledged.length > 0) await this.#send(pick(this.#acknowledged.slice(-resendWindow), drawn), {})
   }
 
   async #send({ partition, values, producer }: Batch, options: CallOptions): Promise<boolean> {

@@ -3,6 +3,9 @@ import * as fc from "fast-check"
 import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
 import { endless } from "../../random.ts"
 
+/** Milliseconds to wait after a failed step. The wait doubles, so that an outage does not fill the history with errors. */
+const backoff = { first: 100, max: 800 }
+
 /** The features of the first phase that clients use beside writing and reading. */
 export interface Uses {
   readonly offsets: boolean
@@ -30,14 +33,14 @@ export async function repeat<Step>(
   steps: fc.Arbitrary<Step>,
   run: (step: Step) => Promise<boolean>,
 ): Promise<void> {
-  let delay = 100
+  let delay = backoff.first
   for (const [step, pause] of endless(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {
     if (isOver()) return
     await sleep(pause)
-    if (await run(step)) delay = 100
+    if (await run(step)) delay = backoff.first
     else {
       await sleep(delay)
-      delay = Math.min(2 * delay, 800)
+      delay = Math.min(2 * delay, backoff.max)
     }
   }
 }

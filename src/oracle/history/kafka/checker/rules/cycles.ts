@@ -56,9 +56,11 @@ export function checkCycles(blames: Blames, transactions: readonly Transaction[]
       if (known === undefined) enter(dependency.writer)
       else {
         top.left.pop()
-        if (dependency.writer === top.reader || (onPath.has(dependency.writer) && cycles++ < cyclesMost))
+        if (dependency.writer === top.reader) blameCycle(dependency)
+        else if (onPath.has(dependency.writer) && cycles < cyclesMost) {
+          cycles += 1
           blameCycle(dependency)
-        else if (known.line > (earliest.get(top.reader)?.line ?? 0))
+        } else if (known.line > (earliest.get(top.reader)?.line ?? 0))
           earliest.set(top.reader, { line: known.line, because: dependency })
       }
     }

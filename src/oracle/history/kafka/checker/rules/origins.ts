@@ -41,7 +41,7 @@ export function findOrigins({ settings, blames, notes }: Cluster, partition: Par
 
 const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[index]
 
-/** Those that were acknowledged last have the most offsets left to be at. */
+/** Marks batches with the same value. If too few were read, the last acknowledged count as unread, because they fit the most offsets. */
 function markAlike(candidates: readonly Sent[], read: number): void {
   for (const { batch } of candidates) batch.likeness = "alike"
   const owed = [...new Set(candidates.map(({ batch }) => batch))].filter(

@@ -98,7 +98,8 @@ function* noticeRebalance(group: ClassicGroup, stays: Sender): Steps {
 
 const removeMember = command(3, { member, commits: fc.boolean() }, function* (state: State, given) {
   const group = yield* sharedGroup(state)
-  const [leaver, stays] = [given.member, given.member + 1].map((index) => group && pick(group.members, index))
+  const leaver = group && pick(group.members, given.member)
+  const stays = group && pick(group.members, given.member + 1)
   if (group === undefined || leaver === undefined || stays === undefined) return
   yield* leave(group, leaver)
   yield* noticeRebalance(group, senderOf(group, stays))
@@ -115,7 +116,7 @@ const emptyGroup = command(1, {}, function* (state: State) {
 })
 
 /**
- * A rebalance waits as long as its most patient member asks, and the members must sync within that time too. So the short timeout
+ * A rebalance waits for the longest timeout among its members, and the members must sync within that time too. So the short timeout
  * counts only once the other member has left, and no slow machine can miss it.
  */
 const missRebalance = command(1, {}, function* (state: State) {

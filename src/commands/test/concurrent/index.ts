@@ -1,3 +1,4 @@
+import { closeSync, existsSync, openSync, rmSync } from "node:fs"
 import { QuorateError } from "../../../support/errors.ts"
 import { History } from "../../../wire/recorder/history.ts"
 import { defaults, type TestOptions } from "../options.ts"
@@ -6,7 +7,6 @@ import type { Server } from "../server.ts"
 import { after } from "./deadline.ts"
 import { Phase } from "./phase.ts"
 import { concurrency, type LiveProperties } from "./properties.ts"
-import { checkRecord, saveRecord } from "./record.ts"
 import { type Results, resultsOf, withoutHistory } from "./results.ts"
 
 /** Milliseconds for the workload and the history check together, so that a test without faults ends soon. */
@@ -118,4 +118,25 @@ function reasonAgainst(
   if (chosen?.includes(feature) === false && chosen.some((name) => name !== concurrency)) return "it was not chosen"
   const broken = divergences.find((one) => one.feature === feature && one.rule.kind === "guarantee")
   return broken && `it violated the rule ${broken.id}`
+}
+
+/** Rejects a file that cannot be written. An existing file stays as it is. */
+function checkRecord(file: string): void {
+  writing(file, () => {
+    const isNew = !existsSync(file)
+    closeSync(openSync(file, "a"))
+    if (isNew) rmSync(file)
+  })
+}
+
+function saveRecord(file: string, history: History): void {
+  writing(file, () => history.save(file))
+}
+
+function writing(file: string, write: () => void): void {
+  try {
+    write()
+  } catch (cause) {
+    throw new QuorateError("FILE", `cannot write the history to ${file}: ${(cause as Error).message}`, { cause })
+  }
 }

@@ -1,11 +1,10 @@
 import { drawCalls } from "../../../oracle/strict/core/cases.ts"
-import type { Feature } from "../../../oracle/strict/core/feature.ts"
+import { type Command, commandsOf, type Feature } from "../../../oracle/strict/core/feature.ts"
 import { protocolRules } from "../../../oracle/strict/core/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import { briefly, type Examined, examine } from "./examine.ts"
 import { type Case, type Finding, play, type Target } from "./play.ts"
-import { offeredCommands, suitesOf } from "./suites.ts"
 import { Tally } from "./tally.ts"
 
 export interface Plan {
@@ -141,4 +140,24 @@ export class Campaign {
     const isLate = performance.now() - this.#start > this.#plan.budget + beyondBudget
     return isLate || this.#errors.length > 0 || this.stoppedBy === "interrupt" || this.stoppedBy === "server"
   }
+}
+
+/** The commands of the features that the server offers. */
+const offeredCommands = ({ model, server }: Target): ReadonlyMap<string, Command<unknown>> =>
+  commandsOf(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
+
+/**
+ * The commands that runs generate from, in turn. Each feature has runs of its own, so that one divergence does not hide the others.
+ * Further runs mix all features.
+ */
+function suitesOf(
+  target: Target,
+  features: readonly Feature<unknown, unknown>[],
+): readonly ReadonlyMap<string, Command<unknown>>[] {
+  const offered = offeredCommands(target)
+  const own = features.map(({ commands, uses = [] }) =>
+    [...offered].filter(([name]) => name in commands || uses.includes(name)),
+  )
+  const mixed = features.length > 1 ? [own.flat(), own.flat()] : []
+  return [...own, ...mixed].filter((commands) => commands.length > 0).map((commands) => new Map(commands))
 }

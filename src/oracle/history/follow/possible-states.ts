@@ -1,8 +1,8 @@
+import { sameData } from "../../../engine/data.ts"
 import type { Action, EnabledStep, Model, Step } from "../../../engine/model.ts"
 import { isEnabled, stepsOf, take } from "../../../engine/walk.ts"
-import { distinctList } from "./distinct.ts"
 import { functionOf } from "./function-action.ts"
-import { newHash } from "./hash.ts"
+import { type HashOf, newHash } from "./hash.ts"
 import type { Care, Observer, ShownStep } from "./observer.ts"
 
 /** A state that explains the lines so far, and how the model may have come there. */
@@ -107,4 +107,37 @@ function actionNamed<S>(byName: ReadonlyMap<string, Action<S>>, name: string): A
   const action = byName.get(name)
   if (action === undefined) throw new TypeError(`the observer names an action ${name}, which the model does not have`)
   return action
+}
+
+/** A list that takes each state once. */
+interface DistinctList<T> {
+  readonly all: readonly T[]
+  add(one: T): void
+}
+
+/** Begins with some states that are known to differ. */
+function distinctList<T extends { readonly state: object }>(some: readonly T[], hashOf: HashOf): DistinctList<T> {
+  const all = [...some]
+  /** The states by their hash. It is made when there is something to compare. */
+  let known: Map<number, T[]> | undefined
+
+  function isNew(one: T, byHash: Map<number, T[]>): boolean {
+    const hash = hashOf(one.state)
+    const similar = byHash.get(hash)
+    if (similar === undefined) byHash.set(hash, [one])
+    else if (similar.some(({ state }) => sameData(state, one.state))) return false
+    else similar.push(one)
+    return true
+  }
+
+  return {
+    all,
+    add(one) {
+      if (known === undefined && all.length > 0) {
+        known = new Map()
+        for (const other of all) isNew(other, known)
+      }
+      if (known === undefined || isNew(one, known)) all.push(one)
+    },
+  }
 }

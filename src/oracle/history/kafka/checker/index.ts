@@ -6,15 +6,15 @@ import type { KafkaEvent } from "../events.ts"
 import type { KafkaSettings } from "../settings.ts"
 import { findingsOf, newBlames } from "./blames.ts"
 import { newConsumers } from "./consumers.ts"
+import { lengthOf } from "./facts.ts"
 import { newGroups } from "./groups.ts"
 import { newLeaders } from "./leaders.ts"
 import { newNotes } from "./notes.ts"
-import { type Cluster, deletionIsAnswered, deletionsOf, partitionOf } from "./partition.ts"
+import { type Cluster, deletionIsAnswered, deletionsOf, type Partition, partitionOf } from "./partition.ts"
 import { newProducers } from "./producers.ts"
 import { fetched } from "./reads.ts"
 import { checkAll } from "./rules/index.ts"
 import { newTransactions } from "./transactions.ts"
-import { witnessOf } from "./witness.ts"
 
 /** The rules need a fraction of a second for so many lines, so they run also when time is up. */
 const quickLines = 200_000
@@ -114,4 +114,14 @@ export function newKafkaChecker(settings: KafkaSettings, around: Surroundings<Ka
       }
     },
   }
+}
+
+/** The log that explains the responses about a partition, one record a line. */
+function witnessOf({ log, batches }: Partition): readonly string[] {
+  const length = lengthOf(log)
+  const lines = new Map([...log.entries.values()].map(({ offset, value }) => [offset, value]))
+  for (const { claimed, values, entries } of batches)
+    if (claimed !== undefined && claimed >= length && entries[0] === undefined)
+      for (const [index, value] of values.entries()) lines.set(claimed + index, `${value}, may be lost`)
+  return [...lines].sort(([a], [b]) => a - b).map(([offset, text]) => `${offset} ${text}`)
 }

@@ -1,9 +1,8 @@
-import { newAgenda } from "./agenda.ts"
+import type { Access } from "../access.ts"
 import type { Course, Moment, WritePool } from "./course.ts"
-import { newMemo } from "./memo.ts"
 import { isHopeless, openMoves, poolMoves } from "./moves.ts"
 import { afterDropping, afterEffect, firstState, pathSince, type State } from "./state.ts"
-import { countOf, hasEnough } from "./used.ts"
+import { countOf, hasEnough, usesNoMore } from "./used.ts"
 
 /** `stalled`: the search can continue. `given up`: time or memory has run out. */
 export type Outcome = "found" | "impossible" | "stalled" | "given up"
@@ -106,4 +105,75 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
   }
 
   return { run, furthest: () => furthest }
+}
+
+/** Tasks by a whole number. The highest rank comes first, and within one rank the newest task. */
+interface Agenda<T> {
+  add(rank: number, task: T): void
+  next(): T | undefined
+}
+
+function newAgenda<T>(): Agenda<T> {
+  const stacks = new Map<number, T[]>()
+  let highest = Number.NEGATIVE_INFINITY
+  return {
+    add(rank, task) {
+      const stack = stacks.get(rank)
+      if (stack === undefined) stacks.set(rank, [task])
+      else stack.push(task)
+      highest = Math.max(highest, rank)
+    },
+    next() {
+      if (stacks.size === 0) return undefined
+      while (!stacks.has(highest)) highest -= 1
+      const stack = stacks.get(highest)
+      if (stack?.length === 1) stacks.delete(highest)
+      return stack?.pop()
+    },
+  }
+}
+
+/** The states that a search has visited. */
+interface Memo {
+  /** Returns false if the state can reach no more than one that is known. */
+  add(state: State): boolean
+}
+
+function newMemo(isCounted: (pool: WritePool) => boolean, onCompared: (pairs: number) => void): Memo {
+  const visited = new Map<string, State[]>()
+
+  /** A state that prepares a compare-and-set has fewer moves, so it stands only for states with the same due accesses. */
+  const dominates = (one: State, other: State): boolean =>
+    (!one.isPreparing || (other.isPreparing && one.due.length === other.due.length)) &&
+    isPartOf(one.due, other.due) &&
+    isPartOf(other.usable, one.usable) &&
+    usesNoMore(one.used, other.used, isCounted)
+
+  return {
+    add(state) {
+      const key = keyOf(state)
+      const similar = visited.get(key)
+      onCompared(similar?.length ?? 0)
+      if (similar === undefined) visited.set(key, [state])
+      else if (similar.some((one) => dominates(one, state))) return false
+      else similar.push(state)
+      return true
+    },
+  }
+}
+
+/** One state can dominate another only if the same compare-and-sets are due. */
+function keyOf({ at, due, value }: State): string {
+  let hash = 0
+  for (const { from, to, request } of due)
+    if (from !== undefined && to !== undefined) hash = Math.imul(hash ^ request, 16_777_619)
+  return `${at} ${hash} ${value}`
+}
+
+/** Both lists are in the same order. */
+function isPartOf(some: readonly Access[], all: readonly Access[]): boolean {
+  if (some.length > all.length) return false
+  let found = 0
+  for (const one of all) if (one === some[found]) found += 1
+  return found === some.length
 }

@@ -1,10 +1,10 @@
 import { sameData } from "../../../../engine/data.ts"
+import type { Path } from "../../../../model/zookeeper/state.ts"
 import { type Changed, changedBefore, changedBy, deletionsAfter } from "./changes.ts"
 import { type Facts, meets, type Need, withDates } from "./facts.ts"
 import { momentsOf, withMoment } from "./moments.ts"
 import { nodeIn, withNodes } from "./nodes.ts"
 import { named, unnamed } from "./numbered-names.ts"
-import { withOldOwner } from "./old-sessions.ts"
 import { type Answer, isMissing, isRead, type Operation, type Read, resultsOf, writesOf } from "./operations.ts"
 import { type ChangeId, join, type Order, type Place, placeAfter, start, withLater, withZxid } from "./order.ts"
 import { floorOf, isEarlier, overtaking } from "./overtaking.ts"
@@ -182,4 +182,18 @@ export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answ
     ...listed.map((child) => ({ path: child, facts: { exists: true } })),
     ...others.map((child) => ({ path: child, facts: { exists: false } })),
   ]
+}
+
+/**
+ * The state after a client has read a node. An ephemeral node that is older than the history goes with a session that nobody
+ * has seen. That looks like a deletion without a response.
+ */
+function withOldOwner(state: VisibleZooKeeper, { id }: Request, path: Path): VisibleZooKeeper {
+  const { versions } = nodeAt(state, path)
+  const session = `owner of ${path}`
+  const isOld = versions.some(({ facts }) => facts.ephemeral === true && facts.dates?.czxid === undefined)
+  const isGone = versions.some(({ events }) => events.includes("NodeDeleted"))
+  if (!isOld || isGone || state.lost.some((one) => one.session === session)) return state
+  const end: Request = { id, client: session, session, operation: { f: "delete", path }, since: start.clock }
+  return { ...state, lost: [...state.lost, end] }
 }

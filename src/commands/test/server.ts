@@ -17,11 +17,11 @@ export class NoAnswer extends Error {
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
 export class NotOffered extends Error {}
 
-/** A setting, a limit or a missing right stands in the way of a request, so its response says nothing about the server. */
+/** A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the server. */
 export class Hindered extends Error {
   /** The request has changed nothing, so the run can go on with its next command. */
   readonly isHarmless: boolean
-  /** The server does not show the setting. The answer may be wrong after all. */
+  /** The server does not show the setting. The response may be wrong after all. */
   readonly isGuess: boolean
 
   constructor(reason: string, { isHarmless = false, isGuess = false } = {}) {
@@ -58,7 +58,7 @@ export interface Reply {
 export interface Client {
   /** Sends a request of the model. */
   send(f: string, request: Fields, age: number): Promise<Reply>
-  /** The setting, if any, under which a correct server gives this answer. */
+  /** The setting, if any, under which a correct server gives this response. */
   excuse?(breach: Breach): Hindered | undefined
   /** Removes what the run has created, as far as it can. Never throws. */
   close(): Promise<void>
@@ -69,7 +69,7 @@ export interface Server<Offer = unknown> {
   /** Describes the server, such as "3 brokers". */
   readonly about: string
   readonly offer: Offer
-  /** The setting or the right that keeps the test from a whole feature. */
+  /** The setting or the ACL that keeps the test from a whole feature. */
   bars?(feature: string): string | undefined
   /** The same for a feature that the clients of the second phase would use. */
   barsTogether?(feature: string): string | undefined

@@ -11,7 +11,7 @@ export interface Checker<E extends HistoryEvent> {
 }
 
 export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
-  /** The first impossible answer, and after it the first one of each other kind, if the checker knows any. */
+  /** The first impossible response, and after it the first one of each other kind, if the checker knows any. */
   readonly findings: readonly Finding[]
   /** Whether no successful operation shows that a server did any work. */
   readonly isUnreached?: boolean
@@ -33,7 +33,7 @@ export interface Finding {
 export interface Surroundings<E extends HistoryEvent> {
   /** Every loop that can take long asks this. It reads the clock, so ask once in a thousand quick steps. */
   shouldStop(): boolean
-  /** Reads only these operations once more. Each is given by the numbers of its request and its answer. */
+  /** Reads only these operations once more. Each is given by the numbers of its request and its response. */
   operationsAt(places: readonly Place[]): readonly Operation<E>[]
 }
 

@@ -7,10 +7,10 @@ import type { ToldOperation } from "./report.ts"
 /** How the histories of a system are written and checked. `E` is an event, and `C` the settings of the checker. */
 export interface JudgedSystem<E extends HistoryEvent, C> extends Events {
   readonly name: string
-  /** The `config` in the header of a history, and the settings that it gives the judge. */
+  /** The `config` in the header of a history, and the settings that it gives the checker. */
   readonly settings: z.ZodType<C>
   checker(config: C, around: Surroundings<E>): Checker<E>
-  /** A request and its answer in words: `reads /a`, `"d1", version 1`. */
+  /** A request and its response in words: `reads /a`, `"d1", version 1`. */
   textOf(operation: Operation<E>): { readonly request: string; readonly answer: string }
 }
 

@@ -1,7 +1,7 @@
 import { counted } from "../../support/text.ts"
 import type { HistoryViolation, ToldOperation } from "./report.ts"
 
-/** How many characters stay at each end of a long text, and how many right answers are named. */
+/** How many characters stay at each end of a long text, and how many right responses are named. */
 const endLength = 250
 const allowedMax = 20
 

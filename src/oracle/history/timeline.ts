@@ -11,9 +11,9 @@ export interface Bar {
   readonly process: string
   readonly request: string
   readonly answer: string
-  /** What the client learned. `open`: there is no answer. */
+  /** What the client learned. `open`: there is no response. */
   readonly outcome: "ok" | "fail" | "info" | "event" | "open"
-  /** The places of the request and of the answer in the file; the answer's is null where there is none. */
+  /** The places of the request and of the response in the file; the response's is null where there is none. */
   readonly from: number
   readonly to: number | null
 }

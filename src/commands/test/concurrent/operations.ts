@@ -14,7 +14,7 @@ export interface Line {
 export interface Operation<L extends Line = Line> {
   readonly request: L
   readonly answer: L
-  /** Whether the process still waited for another answer when it sent the request. */
+  /** Whether the process still waited for another response when it sent the request. */
   readonly wasPipelined: boolean
   /** The earlier operation of the same process that was answered last. */
   readonly previous: Operation<L> | undefined

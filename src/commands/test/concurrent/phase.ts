@@ -8,7 +8,7 @@ import { inject } from "./fault.ts"
 import type { Workload } from "./workload.ts"
 
 export interface Plan {
-  /** Milliseconds that an answer may take. All limits grow with it. */
+  /** Milliseconds that a response may take. All limits grow with it. */
   readonly timeout: number
   readonly fault?: Fault | undefined
   readonly faults: number

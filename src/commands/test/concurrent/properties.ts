@@ -7,11 +7,11 @@ export const concurrency = "concurrency"
 /** The properties of the checker for one system, as rules of the test. */
 export interface LiveProperties<L extends Line = Line> {
   readonly rules: Readonly<Record<string, Rule>>
-  /** Whether the judge goes on after a violation. */
+  /** Whether the checker goes on after a violation. */
   readonly judgesAll: boolean
-  /** The answers that show work: writes that were acknowledged, and reads that show data. */
+  /** The responses that show work: writes that were acknowledged, and reads that show data. */
   progress(operations: readonly Operation<L>[]): { readonly writes: number; readonly reads: number }
-  /** For each rule, how many answers of a history it says something about. */
+  /** For each rule, how many responses of a history it says something about. */
   counts(
     operations: readonly Operation<L>[],
     config: Readonly<Record<string, unknown>>,

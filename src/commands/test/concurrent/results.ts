@@ -16,7 +16,7 @@ export interface Results {
   readonly row: FeatureResult
   readonly divergences: readonly Divergence[]
   readonly requests: number
-  /** The judge gave no verdict. */
+  /** The checker gave no verdict. */
   readonly isUndecided: boolean
 }
 
@@ -79,7 +79,7 @@ export function resultsOf(
   }
 }
 
-/** The report of the judge, or why it gives no verdict. Even if it is late, the judge gets the CPU time that a usual history needs. */
+/** The report of the checker, or why it gives no verdict. Even if it is late, the checker gets the CPU time that a usual history needs. */
 function judged(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
   const start = process.cpuUsage()
   const microseconds = cpuAllowance.base + cpuAllowance.perLine * lines.length
@@ -100,7 +100,7 @@ function judged(lines: readonly string[], isLate: () => boolean): HistoryReport 
 
 const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
 
-/** A text of the judge, with `…` for the prefix that all names of a test have. */
+/** A text of the checker, with `…` for the prefix that all names of a test have. */
 const shortly = (text: string): string => printable(text.replaceAll(prefixes, "…"))
 
 function foundIn(

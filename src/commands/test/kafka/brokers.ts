@@ -36,7 +36,7 @@ export class Brokers {
   readonly prefix: string
   /** The names that are still to be removed. A name is added before the request that creates it. */
   readonly created = { topics: new Set<string>(), groups: new Set<string>() }
-  /** A request to remove something got no answer. Then runs leave that to the end of the test. */
+  /** A request to remove something got no response. Then runs leave that to the end of the test. */
   isRemovalStuck = false
   readonly hasAuthorizer: boolean
   readonly terms: Terms

@@ -40,7 +40,7 @@ export class Lines {
     return this.#brokers.throttledUntil > this.#start ? new Hindered("a quota delayed the response") : undefined
   }
 
-  /** Why a request got no answer. `sent` names it. */
+  /** Why a request got no response. `sent` names it. */
   silence(connection: Connection, sent: string): Hindered | NoAnswer {
     const { kind, message = "no response" } = connection.trouble ?? {}
     let excuse: Hindered | undefined

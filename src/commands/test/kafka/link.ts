@@ -48,7 +48,7 @@ export class Link {
   via: string | undefined
   /** The same, also if that request only prepared another one. */
   lastSent: string | undefined
-  /** The answers since this was last emptied, each with the number of bytes after its last field. */
+  /** The responses since this was last emptied, each with the number of bytes after its last field. */
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
   readonly cleanups: (() => Promise<unknown>)[] = []
@@ -157,7 +157,7 @@ export class Link {
     return this.lines.to(broker, channel)
   }
 
-  /** Asks again until the answer is good or the time is over, and returns the last answer. */
+  /** Asks again until the response is good or the time is over, and returns the last response. */
   async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
     const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {

@@ -30,7 +30,7 @@ export class Campaign {
   readonly suspects: string[] = []
   /** The ids of saved cases that need a feature which the server does not offer. */
   readonly skipped: string[] = []
-  /** The ids of saved cases that a setting or a right kept from running to their end. */
+  /** The ids of saved cases that a setting or an ACL kept from running to their end. */
   readonly hindered = new Set<string>()
   stoppedBy: TestReport["stoppedBy"]
   readonly #target: Target
@@ -111,7 +111,7 @@ export class Campaign {
       this.stoppedBy = "server"
       this.suspects.push(...unanswered.lines.slice(-1).map(({ request }) => request))
     }
-    // A server that has died leaves all runs without an answer, and that is one finding.
+    // A server that has died leaves all runs without a response, and that is one finding.
     for (const finding of findings) if (finding !== unanswered || this.suspects.length < 2) this.#keep(finding)
   }
 

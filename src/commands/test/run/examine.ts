@@ -44,7 +44,7 @@ export async function examine(target: Target, found: Finding, limits: Limits): P
   // Most findings have nothing to do with the versions that the run avoided.
   if (found.without !== undefined) smallest = (await showAgain({ calls: smallest.calls }, briefly)) ?? smallest
 
-  // Repeats wait in full until one has shown it. If the answer was merely late, shrinking has gone astray.
+  // Repeats wait in full until one has shown it. If the response was merely late, shrinking has gone astray.
   let shown = 0
   for (let tries = 0; tries < repeats && !isOver(); tries += 1) {
     if ((await showAgain(smallest, shown === 0 ? patience : briefly)) !== undefined) shown += 1

@@ -26,12 +26,12 @@ export interface Finding {
   readonly rule: Rule
   readonly lines: readonly Line[]
   readonly expected: string
-  /** The calls up to the one that got the answer. */
+  /** The calls up to the one that got the response. */
   readonly calls: readonly Call[]
-  /** The model said that the answer may lag, so it is wrong only if it stayed so for long enough. */
+  /** The model said that the response may lag, so it is wrong only if it stayed so for long enough. */
   readonly mayLag: boolean
   readonly without?: readonly string[] | undefined
-  /** For a request without an answer: the rule that the answer would have been compared with first. */
+  /** For a request without a response: the rule that the response would have been compared with first. */
   readonly unchecked?: Rule | undefined
 }
 
@@ -153,7 +153,7 @@ export class Run {
     }
   }
 
-  /** Sends a request, and again while its answer may still become right. */
+  /** Sends a request, and again while its response may still become right. */
   async #settled(exchange: Exchange, age: number): Promise<Reply & { readonly checks: readonly Check[] }> {
     const start = performance.now()
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
@@ -164,7 +164,7 @@ export class Run {
       const mayHeal = ({ isKept, expectation: [rule] }: Check): boolean =>
         !isKept && mayLagIn(exchange, rule) && waited < this.#watcher.patience(rule.name)
       if (!checks.some(mayHeal)) return { ...sent, checks }
-      // An answer that had no time to become right is not judged.
+      // A response that had no time to become right is not judged.
       if (this.#isOver()) throw new Stopped()
       await sleep(pause)
     }

@@ -25,7 +25,7 @@ export async function shrink(
   }
   const dropCalls = async (): Promise<void> => {
     for (let size = best.length - 1; size >= 1; size >>= 1)
-      // The last call got the wrong answer, so it stays.
+      // The last call got the wrong response, so it stays.
       for (let at = 0; at + size < best.length; ) if (!(await improves(best.toSpliced(at, size)))) at += size
   }
   const simplifyCall = async (at: number): Promise<boolean> => {

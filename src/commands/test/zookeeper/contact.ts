@@ -72,7 +72,7 @@ async function findOffer(dialer: Dialer, roots: Roots): Promise<Offer> {
     const { connection } = await dialer.newSession(0)
     const reply = await connection.send(request).catch(asTrouble)
     await hangUp(connection)
-    // An answer that cannot be read is a finding of the runs.
+    // A response that cannot be read is a finding of the runs.
     if (reply instanceof Trouble) return reply.kind === "garbled"
     // WatchManagerOptimized has no persistent watches, and throws.
     const isOptimized = isWatch && reply.error === "MarshallingError"

@@ -65,7 +65,7 @@ export class Line {
 
   /**
    * ZooKeeper's leader answers a sync like a read, perhaps before it has applied a write that a follower has confirmed. The zxid
-   * of its answer shows that, and then the sync is sent again.
+   * of its response shows that, and then the sync is sent again.
    */
   async sync(lastWrite: number): Promise<Reply> {
     const isLate = this.#deadline()

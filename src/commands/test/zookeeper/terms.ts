@@ -6,7 +6,7 @@ export const staysLocal = "localSessionsEnabled without localSessionsUpgradingEn
 
 export const crowded = "a server closes new connections (see maxClientCnxns, maxCnxns and connectionMaxTokens)"
 
-/** The errors that only a setting or a missing right causes. */
+/** The errors that only a setting or a missing permission causes. */
 export const lawfulCauses: ReadonlyMap<unknown, string> = new Map([
   ["NoAuth", "an ACL rejects this client. It needs create, delete and read on the node of the URL"],
   ["QuotaExceeded", "a hard quota on the node of the URL allows no more (enforceQuota)"],

@@ -6,7 +6,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 const header = (config: Fields = {}) => ({ format: "quorate-history/1", system: "kafka", config })
 
-/** A request of a client to one partition, and its answer. */
+/** A request of a client to one partition, and its response. */
 const asks = (process: string, fields: Fields) => ({ process, type: "invoke", partition: "orders-0", ...fields })
 const gets = (process: string, fields: Fields, type = "ok") => ({ process, type, ...fields })
 

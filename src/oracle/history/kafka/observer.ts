@@ -84,7 +84,7 @@ function leaderNamed({ type, topics = [] }: KafkaEvent, part: string): readonly 
   return undefined
 }
 
-/** What a consumer learns from an answer. The latest offset is the high watermark. */
+/** What a consumer learns from a response. The latest offset is the high watermark. */
 function fetchedBy({ event, request }: KafkaLine): Fetched | undefined {
   if (request === undefined || event.type !== "ok") return undefined
   const id = request.number

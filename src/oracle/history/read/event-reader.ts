@@ -44,7 +44,7 @@ export interface Events {
 /** Reads events one after another, and finds the request for each response. */
 export interface EventReader<E extends HistoryEvent> {
   /**
-   * Returns nothing for a note or an operation that is not judged, and two lines for an answer that repeats its request: a
+   * Returns nothing for a note or an operation that is not judged, and two lines for a response that repeats its request: a
    * request that was answered at once. Fails with BAD_HISTORY where the event is wrong.
    */
   read(data: unknown, number: number): readonly Line<E>[]
@@ -52,7 +52,7 @@ export interface EventReader<E extends HistoryEvent> {
   leftOut(): readonly LeftOut[]
   /** Whether a name was nearly a known one. */
   hasNearMisses(): boolean
-  /** The first line that was left out, in whole or in part, and that may explain a later answer. */
+  /** The first line that was left out, in whole or in part, and that may explain a later response. */
   firstMisfit(): number
 }
 
@@ -101,7 +101,7 @@ export function newEventReader<E extends HistoryEvent>(
     return event === undefined ? [] : [line]
   }
 
-  /** An answer that does not fit says as little as none. */
+  /** A response that does not fit says as little as none. */
   function answerTo(request: Line<E>, data: Data, { process, type, op }: Kind, number: number): Line<E> {
     const { f } = request.event
     const { answer } = operations[f] as Operations[string]
@@ -112,7 +112,7 @@ export function newEventReader<E extends HistoryEvent>(
     return { number, event: event as unknown as E, request }
   }
 
-  /** For recorders that write one line for an operation. A version is that of the answer. */
+  /** For recorders that write one line for an operation. A version is that of the response. */
   function wholeOperation(data: Data, given: Kind, number: number): readonly Line<E>[] {
     const { process, f, op } = given
     const refuse = (): never => {

@@ -5,7 +5,7 @@ export interface HistoryEvent {
   readonly type: "invoke" | "ok" | "fail" | "info" | "event"
   readonly f: string
   readonly error?: string | undefined
-  /** Ties an answer to its request, where a process has several open. */
+  /** Ties a response to its request, where a process has several open. */
   readonly op?: string | undefined
 }
 

@@ -21,7 +21,7 @@ interface Client<E extends HistoryEvent> {
 
 export interface OpenRequests<E extends HistoryEvent> {
   add(line: Line<E>, isJudged: boolean): void
-  /** The newest request of the process that fits an answer. It is no longer open then. */
+  /** The newest request of the process that fits a response. It is no longer open then. */
   take(process: string, f: string | undefined, op: string | undefined): OpenRequest<E> | undefined
 }
 

@@ -1,6 +1,6 @@
 /** An operation on a register, reduced to what the search needs. */
 export interface Access {
-  /** The lines of the request and of its answer. Without an answer that says what happened, it is open for ever. */
+  /** The lines of the request and of its response. Without a response that says what happened, it is open for ever. */
   readonly request: number
   readonly answer: number
   /** The value that it must find. A write has none. */

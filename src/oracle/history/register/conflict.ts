@@ -54,7 +54,7 @@ function linesToTry({ course, furthest, options }: Progress): readonly (readonly
     .map((uses) => uses.map(({ line }) => line))
 }
 
-/** The answers that are at most `count` places away from one of these lines. */
+/** The responses that are at most `count` places away from one of these lines. */
 function answersAround(lines: ReadonlySet<number>, count: number, answered: readonly Access[]): readonly Access[] {
   const isNear = new Uint8Array(answered.length)
   for (const [at, { answer }] of answered.entries())

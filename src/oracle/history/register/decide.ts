@@ -31,7 +31,7 @@ export function decide(history: Accesses, shouldStop: () => boolean): Decision {
   }
 }
 
-/** A search that is stuck would try every order of the whole past. Mostly a few answers show that none can help. */
+/** A search that is stuck would try every order of the whole past. Mostly a few responses show that none can help. */
 function searchOrder(history: Accesses, course: Course, options: SearchOptions): Decision {
   const search = newSearch(course, options)
   for (let stepLimit = firstStepLimit; ; stepLimit *= 2) {

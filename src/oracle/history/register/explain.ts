@@ -34,7 +34,7 @@ function toldAt(line: number, { request, answer, from, to, effect, process, erro
   })
 }
 
-/** The few answers that contradict each other. */
+/** The few responses that contradict each other. */
 function coreOf(history: Accesses, decision: Decision): readonly Access[] {
   const conflict =
     decision.conflict ??
@@ -43,7 +43,7 @@ function coreOf(history: Accesses, decision: Decision): readonly Access[] {
   return shrunk(conflict, history, decision.options)
 }
 
-/** The last write of the value that the impossible answer has found. It shows where the value comes from. */
+/** The last write of the value that the impossible response has found. It shows where the value comes from. */
 function sourceOf(core: readonly Access[], { all }: Accesses): readonly Access[] {
   const { from, answer } = core.at(-1) as Access
   const source = all.findLast(({ to, request }) => to !== undefined && to === from && request < answer)

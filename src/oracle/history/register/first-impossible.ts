@@ -25,7 +25,7 @@ export function firstImpossible(history: Accesses, decision: Decision): Impossib
   return earliest(line, { line: last, history, decision })
 }
 
-/** A binary search among the answers from a line on. */
+/** A binary search among the responses from a line on. */
 function earliest(from: number, latest: Impossible): Impossible {
   const lines = latest.history.all.map(({ answer }) => answer).filter((line) => line >= from && line < latest.line)
   let first = latest

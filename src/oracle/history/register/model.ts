@@ -7,11 +7,11 @@ export interface OpenWrite {
   /** The value that a compare-and-set expects. */
   readonly from: string | null
   readonly isDone: boolean
-  /** Whether its client will get no answer. */
+  /** Whether its client will get no response. */
   readonly isLost: boolean
 }
 
-/** A read that waits for its answer, and the values that it can have: one for each moment since it began. */
+/** A read that waits for its response, and the values that it can have: one for each moment since it began. */
 interface OpenRead {
   readonly id: number
   readonly seen: readonly (string | null)[]
@@ -86,7 +86,7 @@ function takesEffect(state: Visible<Register>, id: number): Partial<Register> | 
   }
 }
 
-/** A read without an answer, or with one whose value nobody recorded, says nothing. */
+/** A read without a response, or with one whose value nobody recorded, says nothing. */
 function hasRead(
   state: Visible<Register>,
   { id, value }: { readonly id: number; readonly value: string | undefined },

@@ -127,7 +127,7 @@ function canBe(events: readonly Fields[], value: unknown, open: readonly Open[] 
   })
 }
 
-/** Requests of three clients with any answers, so that many of them are wrong. */
+/** Requests of three clients with any responses, so that many of them are wrong. */
 const anyEvents = fc
   .array(fc.tuple(fc.nat(2), fc.constantFrom("read", "write", "write", "cas"), fc.nat(2), fc.nat(2), fc.nat(5)), {
     minLength: 4,

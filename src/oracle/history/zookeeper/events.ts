@@ -24,7 +24,7 @@ const stat = z.looseObject({
 
 export type Stat = z.infer<typeof stat>
 
-/** Any answer. Its error may be the number that ZooKeeper has for it. */
+/** Any response. Its error may be the number that ZooKeeper has for it. */
 const reply = common.extend({
   error: label.optional().meta({ description: "The error of a response: its name, its message or its code." }),
 })

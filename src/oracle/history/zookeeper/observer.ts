@@ -13,7 +13,7 @@ import { operationOf } from "./requests.ts"
 
 /** How the lines of a history are steps of the visible model. */
 export function zooKeeperObserver(ids: Ids): Observer<VisibleZooKeeper, Line<ZooKeeperEvent>> {
-  /** The answers of the last lines, which are needed once for each possible state. */
+  /** The responses of the last lines, which are needed once for each possible state. */
   const answers = new WeakMap<ZooKeeperEvent, Received | undefined>()
 
   /** Undefined where the line tells nothing about the request. */

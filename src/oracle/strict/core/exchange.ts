@@ -12,11 +12,11 @@ export interface Outlook<Given = Fields> {
   readonly expect: readonly Expectation<Given>[]
   /**
    * The request changes the server. If it breaks its first expectation, nobody knows the state of the server, and the run ends.
-   * After any other wrong answer the run goes on.
+   * After any other wrong response the run goes on.
    */
   readonly writes?: boolean
   /**
-   * A healthy server may be behind for a moment, so the request is sent again until its answer is right. With a rule, it is sent
+   * A healthy server may be behind for a moment, so the request is sent again until its response is right. With a rule, it is sent
    * again only while it breaks that one.
    */
   readonly mayLag?: boolean | Rule

@@ -8,7 +8,7 @@ export class Matcher<Value> {
   readonly example: Value
   readonly #test: (value: unknown, answer: Fields) => boolean
 
-  /** The test also gets the whole answer, for a field that depends on another one. */
+  /** The test also gets the whole response, for a field that depends on another one. */
   constructor(says: string, example: Value, test: (value: Value, answer: Fields) => boolean) {
     this.says = says
     this.example = example

@@ -80,7 +80,7 @@ export interface Operations extends Record<Operation["f"], InSession<{ readonly 
   >
   /**
    * Sends nothing. It returns the events of the session, such as "NodeCreated /a", and forgets them unless they are to be kept.
-   * An awaited event is `late` if it came after the last answer.
+   * An awaited event is `late` if it came after the last response.
    */
   events: InSession<
     { readonly awaited: readonly string[]; readonly keep: boolean },

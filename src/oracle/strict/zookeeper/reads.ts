@@ -74,7 +74,7 @@ function detailsOf(state: State, { f, path }: Read): readonly Expected[] {
   return [...expect, ...statExpectations(state, tree, path)]
 }
 
-/** The answer shows one of the moments since the last one that the session has seen. */
+/** The response shows one of the moments since the last one that the session has seen. */
 function* readLagging(state: State, session: Session, operation: Read): Steps {
   if (state.isLost) return
   const allowed = state.log.slice(session.seen).map(({ tree }): Pattern<Said> => {

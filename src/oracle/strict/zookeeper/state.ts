@@ -21,7 +21,7 @@ export interface Moment {
   readonly tree: Tree
   readonly changes: readonly Change[]
   readonly cause?: "multi" | "close"
-  /** Both are unknown until an answer shows them. */
+  /** Both are unknown until a response shows them. */
   readonly zxid?: number | undefined
   time?: number | undefined
 }
@@ -62,7 +62,7 @@ export interface State {
   readonly numbers: Map<string, number>
   sessionCount: number
   valueCount: number
-  /** An answer has shown that the server is in another state than the model. Later commands do nothing. */
+  /** A response has shown that the server is in another state than the model. Later commands do nothing. */
   isLost: boolean
 }
 

@@ -66,7 +66,7 @@ export function countsOf(
   const isolated = (one: KafkaOperation): boolean =>
     one.request.isolation === "read_committed" && shownBy(one).some((partition) => transactional.has(partition))
   const offsets = ok("committed").filter(({ answer }) => (answer.offset ?? -1) >= 0)
-  // With unclean elections, the judge keeps no log that answers must agree with.
+  // With unclean elections, the checker keeps no log that answers must agree with.
   const firm = (answers: readonly unknown[]): number => (uncleanElection === true ? 0 : answers.length)
   return {
     "acknowledged-records-survive": firm(acknowledged.filter(({ request }) => readToEnd.has(request.partition))),

@@ -25,9 +25,9 @@ export interface Step {
   readonly watch: boolean
   /** Whether a multi has a second write on its first node, or on a child of it. */
   readonly own: "set" | "delete" | "create" | "child" | undefined
-  /** Whether the client sends its next request without waiting for the answer to this one. */
+  /** Whether the client sends its next request without waiting for the response to this one. */
   readonly isPipelined: boolean
-  /** Whether the client cuts its connection before the answer comes, and sends the request again with a new value. */
+  /** Whether the client cuts its connection before the response comes, and sends the request again with a new value. */
   readonly isCut: boolean
   readonly server: number
   readonly pause: number
@@ -131,7 +131,7 @@ export function within(uses: Uses, drawn: Step): Step {
     ephemeral: drawn.ephemeral && uses.ephemeral,
     sequential: drawn.sequential && uses.sequential,
     watch: drawn.watch && uses.watches,
-    // A multi or a sequential node without an answer leaves the judge too many orders to try.
+    // A multi or a sequential node without a response leaves the checker too many orders to try.
     isCut: drawn.isCut && uses.sessions && drawn.f !== "multi" && !drawn.sequential,
   }
 }

@@ -40,7 +40,7 @@ async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<
     const { errorCode, memberId, memberEpoch, assignment } = await link.call(broker, "ConsumerGroupHeartbeat", request)
     if (isNew && memberId) group.memberIds.set(name, memberId)
     if (epoch < 0) group.exits.delete(name)
-    // An answer has an assignment only if that has changed.
+    // A response has an assignment only if that has changed.
     if (assignment !== null) group.assigned.set(name, partitionsOf(assignment))
     return refusal(errorCode) ?? { name, epoch: memberEpoch, partitions: group.assigned.get(name) ?? [] }
   })

@@ -22,7 +22,7 @@ interface Joined extends Pick<Round, "idRequired"> {
   readonly answer: Answers["JoinGroup"]
 }
 
-/** Joins as a client does: again with the id that the first answer gives. */
+/** Joins as a client does: again with the id that the first response gives. */
 function join(link: Link, group: Group, member: Joiner, channel: number): Promise<Answer<Joined>> {
   const { name, instance, rebalanceTimeout } = member
   const { terms } = link.brokers

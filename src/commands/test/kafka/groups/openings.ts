@@ -10,7 +10,7 @@ export interface Opening {
   readonly link: Link
   readonly group: Group
   readonly round: Promise<Answer<Round>>
-  /** When the join got its answer. The session of the member begins then. */
+  /** When the join got its response. The session of the member begins then. */
   joinedAt?: number
 }
 

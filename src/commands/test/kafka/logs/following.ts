@@ -19,7 +19,7 @@ export function waitingCalls(link: Link): Calls<"startFetch" | "awaitFetch"> {
     async startFetch(fetch) {
       await link.connection(link.leader(fetch.partition), channel)
       open = { start: performance.now(), wait: fetch.wait, answer: fetchOne(link, fetch, channel) }
-      // The run may end before it reads the answer.
+      // The run may end before it reads the response.
       open.answer.catch(() => {})
       await sleep(headStart)
       return {}
@@ -52,7 +52,7 @@ export function sessionCalls(link: Link): Calls<"fetchInSession"> {
         link.cleanups.push(() => link.call(leader, "Fetch", closing, { isAside: true }))
       }
       refuseThrottled(link, answer, link.version("Fetch", sending))
-      // An answer in a session leaves out the partitions that have no news.
+      // A response in a session leaves out the partitions that have no news.
       const hasNews = answer.responses.some(({ partitions }) => partitions.length > 0)
       if (answer.errorCode === 0 && !hasNews) return { hasSession, records: [] }
       const { error, records = [] } = resultIn(link, answer, fetch, link.version("Fetch", sending))

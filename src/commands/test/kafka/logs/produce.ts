@@ -79,9 +79,9 @@ async function send(link: Link, broker: number, batches: readonly Batch[], how: 
   return results
 }
 
-/** Sends a write on a connection of its own, and reads no answer. Returns whether one came, unless the connection is cut. */
+/** Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is cut. */
 async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ readonly answered?: boolean }> {
-  // Without an answer, a refusal of the old formats would look like a lost record.
+  // Without a response, a refusal of the old formats would look like a lost record.
   const minVersion = Math.max(3, write.minVersion ?? 0)
   const version = link.version("Produce", versionsFor(link, [write], { ...write, minVersion }))
   const request = requestFor(link, [write], write, version)
@@ -92,7 +92,7 @@ async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ r
     return {}
   }
   connection.sendOnly("Produce", request, { version })
-  // A broker answers in order, so an answer to the write would come before this one.
+  // A broker answers in order, so a response to the write would come before this one.
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
   const answered = connection.trouble?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)

@@ -15,7 +15,7 @@ export function producerCalls(link: Link): ProducerCalls {
   const newest = new Map<string, Identity>()
   const unfinished = new Map<string, Unfinished>()
 
-  /** A request without an answer may have begun a transaction too. */
+  /** A request without a response may have begun a transaction too. */
   function opening<Request extends Unfinished, Given>(send: (request: Request) => Given): (request: Request) => Given {
     return (request) => {
       const { by, partition = unfinished.get(by.name)?.partition } = request

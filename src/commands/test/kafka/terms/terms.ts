@@ -19,7 +19,7 @@ export interface Terms {
   /** In milliseconds. */
   sessionTimeout: number
   transactionTimeout: number
-  /** What the test cannot do, each with the setting or the right that stands in the way. */
+  /** What the test cannot do, each with the setting or the ACL that stands in the way. */
   readonly bars: { [activity in Activity]?: string | undefined }
   readonly notes: Set<string>
 }

@@ -12,11 +12,11 @@ import { endOf } from "./facts.ts"
 export interface Blame extends Focus {
   readonly property: PropertyName
   readonly anomaly?: Anomaly | undefined
-  /** The operations that cannot all be true. The one that ends last has the impossible answer. */
+  /** The operations that cannot all be true. The one that ends last has the impossible response. */
   readonly matters: readonly (Place | undefined)[]
   /** What that answer could have been. */
   readonly allowed?: string | undefined
-  /** Whether a later answer could have made up for it, so that it is impossible only once the history ends. */
+  /** Whether a later response could have made up for it, so that it is impossible only once the history ends. */
   readonly isAtEnd?: boolean
 }
 

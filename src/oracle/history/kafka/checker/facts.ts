@@ -20,7 +20,7 @@ export interface Batch {
   /** How many requests have sent it, and how many of them were certainly refused. */
   requests: number
   refusals: number
-  /** Whether its client may have sent it again by itself, without idempotence. Then an answer tells only of the last attempt. */
+  /** Whether its client may have sent it again by itself, without idempotence. Then a response tells only of the last attempt. */
   readonly mayRepeat: boolean
   /**
    * Set where a record that was read may be this one, or another with the same value. `surplus` stands for one of them that was
@@ -31,7 +31,7 @@ export interface Batch {
   isWritten: boolean
   /** Whether it was acknowledged with acks=all: yes, or in case its transaction commits. */
   durability: "given" | "if committed" | undefined
-  /** The offset that an answer gave it, if that leaves open whether it stays. */
+  /** The offset that a response gave it, if that leaves open whether it stays. */
   claimed: number | undefined
   /** By index, the entry of each record whose offset is known. */
   readonly entries: (Entry | undefined)[]

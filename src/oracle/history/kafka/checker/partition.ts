@@ -25,12 +25,12 @@ export interface Partition {
   placed: number
   readonly log: Log
   readonly deletions: readonly Place[]
-  /** Whether an answer came after a request to delete the topic, and the final reads among those answers. */
+  /** Whether a response came after a request to delete the topic, and the final reads among those answers. */
   isDoubtful: boolean
   readonly lateFinals: { readonly from: number; readonly by: Place; readonly entries: readonly Entry[] }[]
   /** Records that were read and are in no log: they need not stay, or contradict it. */
   readonly strays: Map<string, Entry>
-  /** The first answer that is impossible if each offset has a record. */
+  /** The first response that is impossible if each offset has a record. */
   gap: Blame | undefined
   /** How many reads with records do not name their isolation level. */
   withoutIsolation: number

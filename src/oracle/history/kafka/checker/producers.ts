@@ -17,7 +17,7 @@ export function newProducers(cluster: Cluster): Producers {
   const waiting = new Map<number, Batch>()
   /** The batches of idempotent producers, by partition and numbers. */
   const numbered = new Map<string, Batch>()
-  /** Batches that share their numbers with other records. A broker takes one for the other, so their answers say nothing. */
+  /** Batches that share their numbers with other records. A broker takes one for the other, so their responses say nothing. */
   const confused = new Set<Batch>()
   const reused = new Set<string>()
 

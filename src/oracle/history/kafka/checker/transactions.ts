@@ -38,11 +38,11 @@ export function newTransactions(notes: Notes): Transactions {
   const guessed = new Set<Transaction>()
   /** By transactional id: of the instances that are initialised, the one that asked last. */
   const newest = new Map<string, Instance>()
-  /** By the line of a commit or an abort that waits for its answer. */
+  /** By the line of a commit or an abort that waits for its response. */
   const ending = new Map<number, Transaction>()
   let withoutBegin = 0
 
-  /** An instance that asked after this one had its answer. Of two that asked at once, either may be the later one. */
+  /** An instance that asked after this one had its response. Of two that asked at once, either may be the later one. */
   function successorOf({ id, by }: Instance): Instance | undefined {
     const other = newest.get(id)
     return other !== undefined && other.by[0] > endOf(by) ? other : undefined

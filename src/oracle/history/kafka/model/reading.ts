@@ -32,7 +32,7 @@ export function read(state: Partition, { log, ...fetched }: Fetched & { readonly
 export function shown(log: Log, { offset, records }: Fetched, rules: Rules): Log | undefined {
   const offsets = records.map(([at]) => at)
   if (!isSorted(offsets) || new Set(offsets).size < offsets.length) return undefined
-  // An answer begins with a whole batch, so it may begin before the offset.
+  // A response begins with a whole batch, so it may begin before the offset.
   const isPassed = (at: number): boolean => at >= Math.min(offset, ...offsets) && at < Math.max(...offsets)
   const entries = log.map((entry, at) => {
     const record = records[offsets.indexOf(at)]

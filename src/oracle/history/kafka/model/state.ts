@@ -53,7 +53,7 @@ export interface FinalRead {
   readonly id: number
   /** The length of the log when it was sent. */
   readonly due: number
-  /** How far its answer went. */
+  /** How far its response went. */
   readonly end: number | null
 }
 
@@ -62,7 +62,7 @@ export interface Partition {
   readonly sent: readonly Sent[]
   /** One log, and one more for each deletion of the topic or unclean election. Late brokers go on with the older ones. */
   readonly logs: readonly Log[]
-  /** The log that has changed since the last answer. The next answer comes from it, since other changes can wait. */
+  /** The log that has changed since the last response. The next response comes from it, since other changes can wait. */
   readonly changed: number | null
   /** How many deletions of the topic were requested and not refused, and how many have happened. */
   readonly deletions: { readonly requested: number; readonly done: number }

@@ -45,7 +45,7 @@ const poolsOf = ({ pools }: Course, value: string, line: number): readonly Write
 const isFirstChoice = (access: Access, { value, usable, isPreparing }: State): boolean =>
   (access.from === undefined ? !isPreparing : access.from === value) && !usable.some((one) => replaces(one, access))
 
-/** Of two equal accesses, the one with the earlier answer goes first, unless only the other must find its value. */
+/** Of two equal accesses, the one with the earlier response goes first, unless only the other must find its value. */
 const replaces = (one: Access, other: Access): boolean =>
   one.to === other.to &&
   one.from === other.from &&

@@ -4,7 +4,7 @@ import { oneMore, type Used } from "./used.ts"
 
 /** The end of an order of accesses. An access joins the order as late as it can: when a response needs it. */
 export interface State {
-  /** The index of the next moment. It is an answer that needs a decision, or the end. */
+  /** The index of the next moment. It is a response that needs a decision, or the end. */
   readonly at: number
   readonly value: string | undefined
   /** The open accesses that must still take effect, by request. */

@@ -6,7 +6,7 @@ export interface Used {
   /** How many writes the order has used from this pool, and from all pools. */
   readonly count: number
   readonly total: number
-  /** The line of the answer before which the write took effect. */
+  /** The line of the response before which the write took effect. */
   readonly line: number
   readonly earlier: Used | undefined
 }

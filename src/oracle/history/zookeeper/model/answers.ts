@@ -76,7 +76,7 @@ function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: 
   return next
 }
 
-/** The state with what an answer says about a change that was made before. Undefined if it says something else. */
+/** The state with what a response says about a change that was made before. Undefined if it says something else. */
 function withResults(
   state: VisibleZooKeeper | undefined,
   { operation, results = [] }: Request,
@@ -161,7 +161,7 @@ function withoutEarlierWrites(state: VisibleZooKeeper, request: Request): Visibl
   return { ...state, lost: state.lost.filter((one) => !isEarlier(one, request)) }
 }
 
-/** What an answer must show at least. A refused write was checked after everything that had happened before it was sent. */
+/** What a response must show at least. A refused write was checked after everything that had happened before it was sent. */
 function leastFor(state: VisibleZooKeeper, { operation, since }: Request, { zxid }: Answer): Place {
   const isFresh = isRead(operation)
     ? operation.final === true

@@ -117,7 +117,7 @@ export function deletionsAfter(state: VisibleZooKeeper, request: Request): reado
 
 const pathOfSet = ({ operation }: Request): Path | undefined => (operation.f === "set" ? operation.path : undefined)
 
-/** The state with all that is needed of the newest versions of nodes. Undefined if a need is not met. */
+/** The state with all that is needed of the newest versions of nodes. Undefined if a precondition is not met. */
 function withNeeds(state: VisibleZooKeeper, needs: readonly Need[]): VisibleZooKeeper | undefined {
   const changed: Record<Path, Node> = {}
   for (const need of needs) {
@@ -157,7 +157,7 @@ function placeOf(
   return at
 }
 
-/** The change since which a node has met a need. */
+/** The change since which a node has met a precondition. */
 function firstToMeet(need: Need, { versions }: Node): ChangeId {
   const unmet = versions.findLastIndex(({ facts }) => meets(facts, need) !== "yes")
   return versions[unmet + 1]?.by ?? 0

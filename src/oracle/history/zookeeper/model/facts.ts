@@ -22,7 +22,7 @@ export interface Need {
   readonly notVersion?: number
 }
 
-/** Whether a need is met: `maybe` where the response depends on something unknown. */
+/** Whether a precondition is met: `maybe` where the response depends on something unknown. */
 export type Fit = "yes" | "maybe" | "no"
 
 const fields = ["value", "version", "czxid", "mzxid", "pzxid", "cversion", "numChildren", "ephemeral", "owner"] as const
@@ -40,7 +40,7 @@ export function meets(known: Facts, { facts, notVersion }: Omit<Need, "path">): 
   return known.version === undefined ? "maybe" : found
 }
 
-/** Whether a need says more than that a node exists, or that it does not. */
+/** Whether a precondition says more than that a node exists, or that it does not. */
 export const isAboutData = ({ facts }: Need): boolean => fields.some((field) => field !== "ephemeral" && field in facts)
 
 /** The order with the zxids that a node shows of its changes. Undefined where that contradicts what is known. */
@@ -54,7 +54,7 @@ export function withDates(order: Order | undefined, facts: Facts): Order | undef
   return next
 }
 
-/** All needs at one moment, one for each path. Undefined where two contradict each other. */
+/** All preconditions at one moment, one for each path. Undefined where two contradict each other. */
 export function merged(needs: readonly Need[]): readonly Need[] | undefined {
   const byPath = new Map<Path, Need>()
   for (const need of needs) {

@@ -17,7 +17,7 @@ export interface Moment {
   readonly seen: readonly { readonly need: Need; readonly index: number }[]
 }
 
-/** One way in which a node can meet a need: with these of its versions. */
+/** One way in which a node can meet a precondition: with these of its versions. */
 interface Run {
   readonly from: ChangeId
   readonly to: ChangeId | undefined
@@ -27,8 +27,8 @@ interface Run {
 }
 
 /**
- * All moments, not before a place, at which these needs were met. With `isExact`, each version of a node is a moment of
- * its own, even if others meet the need too.
+ * All moments, not before a place, at which these preconditions were met. With `isExact`, each version of a node is a moment of
+ * its own, even if others meet the precondition too.
  */
 export function* momentsOf(
   state: VisibleZooKeeper,
@@ -68,7 +68,7 @@ function* extended(
   }
 }
 
-/** Versions next to each other that meet a need. A version of which something must be learned stands alone. */
+/** Versions next to each other that meet a precondition. A version of which something must be learned stands alone. */
 function* runsOf({ versions }: Node, need: Need, isExact: boolean): Iterable<Run> {
   for (let index = 0; index < versions.length; index += 1) {
     const { by: from, facts } = versions[index] as Node["versions"][number]

@@ -49,11 +49,11 @@ export interface Request {
   readonly operation: Operation
   /** When it was sent. */
   readonly since: Clock
-  /** What it has changed, if it took effect before its answer. */
+  /** What it has changed, if it took effect before its response. */
   readonly change?: ChangeId
-  /** The node of each of its writes just after that write, if it took effect before its answer. */
+  /** The node of each of its writes just after that write, if it took effect before its response. */
   readonly results?: readonly Facts[]
-  /** Where its client was when it received the answer to a later request. This request was done before that one. */
+  /** Where its client was when it received the response to a later request. This request was done before that one. */
   readonly overtakenAt?: Place
   /** A later change of the same session. If this request takes effect after all, it did so before that. */
   readonly until?: ChangeId
@@ -70,7 +70,7 @@ export interface Watch {
   readonly exists: boolean
   /** Whether it may have been set at another server again. */
   readonly isLoose: boolean
-  /** Whether the request for it had no answer, so that it may not have been set at all. */
+  /** Whether the request for it had no response, so that it may not have been set at all. */
   readonly isDoubtful?: true
 }
 
@@ -101,9 +101,9 @@ export interface VisibleZooKeeper {
   /** What is known of nodes that no line has mentioned yet. */
   readonly others: Facts
   readonly clients: Readonly<Record<string, Client>>
-  /** Requests without an answer so far. */
+  /** Requests without a response so far. */
   readonly open: readonly Request[]
-  /** Writes that will have no answer. Each may still take effect. */
+  /** Writes that will have no response. Each may still take effect. */
   readonly lost: readonly Request[]
   /** Whether some request has said that it sets a watch, or that it does not. */
   readonly tellsWatches: boolean

@@ -28,7 +28,7 @@ export interface Effect {
 export interface Trial extends Effect {
   /** Tries a write. Returns whether it can succeed. */
   writes(write: Write, answer: Answer | undefined): boolean
-  /** What a need asks of the nodes before the trial: nothing where the trial has met it, undefined where it cannot be met. */
+  /** What a precondition asks of the nodes before the trial: nothing where the trial has met it, undefined where it cannot be met. */
   needed(need: Need): readonly Need[] | undefined
   childrenOf(path: Path): readonly Path[]
   /** Whether ZooKeeper has chosen the name of a node. */
@@ -76,7 +76,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
     }
   }
 
-  /** Whether a node that was just written can be as the answer shows it. */
+  /** Whether a node that was just written can be as the response shows it. */
   function shows(path: Path, { node }: Answer): boolean {
     const facts = { ...factsOf(path), ...node }
     const isPossible = meets(factsOf(path), { facts }) !== "no"

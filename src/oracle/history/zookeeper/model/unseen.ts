@@ -44,7 +44,7 @@ export function unseenBeforeAnswer(state: VisibleZooKeeper, received: Received):
 const isTangled = ({ rules, open }: VisibleZooKeeper, request: Request): boolean =>
   rules.countsChildren === true || open.some((one) => isEarlier(one, request) && writesOf(one.operation).length > 0)
 
-/** All steps without a line, and the names that an answer can give to sequential nodes. */
+/** All steps without a line, and the names that a response can give to sequential nodes. */
 function everyUnseen(state: VisibleZooKeeper, request: Request, { answer }: Received): readonly Step[] {
   const { operation } = request
   const read = isRead(operation) ? needsOf(state, operation, answer).filter(({ facts }) => facts.exists) : []
@@ -85,7 +85,7 @@ export function unseenBeforeNotice(state: VisibleZooKeeper, { type, path }: Noti
 const openWrites = ({ open, lost }: VisibleZooKeeper): readonly Request[] =>
   [...open, ...lost].filter(({ change, operation }) => change === undefined && !isRead(operation))
 
-/** The steps that can matter for what is seen after a place: these needs, or that a request has taken effect. */
+/** The steps that can matter for what is seen after a place: these preconditions, or that a request has taken effect. */
 function unseenBefore(
   state: VisibleZooKeeper,
   at: Place,
@@ -127,7 +127,7 @@ const stepsOf = (state: VisibleZooKeeper, at: Place, request: Request): readonly
 const canMakeAny = (writes: readonly Write[], need: Need): boolean =>
   writes.some((write) => canMake(write, need)) || writes.filter(({ path }) => path === need.path).length > 1
 
-/** Whether a write can leave a node in a state that meets a need. An ephemeral node may be gone at once, with its session. */
+/** Whether a write can leave a node in a state that meets a precondition. An ephemeral node may be gone at once, with its session. */
 function canMake(write: Write, { path, facts, notVersion }: Need): boolean {
   const isSame = write.f === "create" && write.sequential ? path.startsWith(write.path) : path === write.path
   if (!isSame || write.f === "check") return false

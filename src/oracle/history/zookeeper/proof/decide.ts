@@ -82,7 +82,7 @@ function impossiblePart(
   return undefined
 }
 
-/** An impossible part without the lines after its first impossible answer. All lines before `explained` are possible. */
+/** An impossible part without the lines after its first impossible response. All lines before `explained` are possible. */
 function shortest(excerpt: Problem, explained: number, effort: Effort): Proof {
   const lines = excerpt.steps
     .flatMap((step) => (isHidden(step) || step.line < explained ? [] : step.line))
@@ -105,7 +105,7 @@ export function firstWhere(last: number, holds: (index: number) => boolean): num
   return low
 }
 
-/** An earlier answer may be impossible for a reason that the excerpt does not have. The last thousands of lines tell. */
+/** An earlier response may be impossible for a reason that the excerpt does not have. The last thousands of lines tell. */
 function firstOf(problem: Problem, proof: Proof, explained: number): Decision {
   if (proof.line <= explained) return { kind: "violated", proof }
   const cut = explained - 16 * near

@@ -6,7 +6,7 @@ import type { Detail } from "../text.ts"
 import { withoutCounts } from "./focus.ts"
 
 type Named = NonNullable<HistoryViolation["promise"]> & {
-  /** What an explanation shows of each answer, besides its data. */
+  /** What an explanation shows of each response, besides its data. */
   readonly shows?: readonly Detail[]
 }
 
@@ -22,7 +22,7 @@ const alone = (step: Step): Step => ({
   session: step.kind === "look" || isHidden(step) ? {} : step.session,
 })
 
-/** A step with less in what its answer shows of nodes. */
+/** A step with less in what its response shows of nodes. */
 const showing = (step: Step, less: (facts: Facts) => Facts): Step => ({
   ...step,
   needs: step.needs.map((need) => ({ ...need, facts: less(need.facts) })),

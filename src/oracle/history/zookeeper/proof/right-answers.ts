@@ -9,7 +9,7 @@ import { upTo } from "./excerpt.ts"
 /** How many earlier states of the tree are asked what a read would have shown. */
 const statesMax = 64
 
-/** Finding right answers takes a second search through all lines before, so a late answer gets none. */
+/** Finding right responses takes a second search through all lines before, so a late response gets none. */
 const linesMax = 10_000
 
 /** Some responses that a step could have had: those of the last states in one order of all steps before it. */
@@ -17,7 +17,7 @@ export function rightAnswers(problem: Problem, step: Step, effort: Effort): read
   const { f, path } = step.source?.request.event ?? {}
   if (step.kind === "event" || path === undefined || f === "sync" || step.line > linesMax) return []
   const { client, session, line, awaits } = step
-  // It stands for the answer, so that no change comes before it which a watch would have had to announce.
+  // It stands for the response, so that no change comes before it which a watch would have had to announce.
   const last: Step = { ...blankStep, client, session, sent: line, line, after: line, awaits }
   const before = upTo(problem, line - 1)
   const found = search({ ...before, steps: [...before.steps.filter(({ sent }) => sent !== step.sent), last] }, effort)

@@ -23,7 +23,7 @@ export function shrunk({ excerpt, line, effort }: Proof): Problem {
     return isImpossible(problem, effort)
   }
 
-  /** Takes the answers from halves, quarters and so on of some steps. */
+  /** Takes the responses from halves, quarters and so on of some steps. */
   function withLess(start: Problem, isMeant: (step: Step) => boolean): Problem {
     let now = start
     for (let size = start.steps.length; size > 1; ) {

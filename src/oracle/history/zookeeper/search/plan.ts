@@ -20,7 +20,7 @@ export interface Task {
 
 /** The steps that are not done and concern one node. Those that change it are in the order in which they were sent. */
 export interface Agenda {
-  /** In the order of their answers. */
+  /** In the order of their responses. */
   readonly needs: Chain<{ readonly task: Task; readonly need: Need }>
   readonly creates: Chain<Task>
   readonly sets: Chain<Task>
@@ -30,7 +30,7 @@ export interface Agenda {
 /** The same for the children of a node. */
 export interface FamilyAgenda {
   readonly listings: Chain<Task>
-  /** Sequential children, in the order of their answers. */
+  /** Sequential children, in the order of their responses. */
   readonly numbered: Chain<{ readonly task: Task; readonly number: number }>
   /** The creations and deletions of sequential children whose names nobody was told. */
   readonly creates: Chain<Task>

@@ -65,13 +65,13 @@ export interface Start {
 /** The one tree that a search changes, and takes back. */
 export interface Tree {
   readonly isFlat: boolean
-  /** The last zxid, or the lowest that it can be. `learnedFacts` grows whenever an answer shows something unknown. */
+  /** The last zxid, or the lowest that it can be. `learnedFacts` grows whenever a response shows something unknown. */
   readonly now: { zxid: number; lessons: number }
   all(): Iterable<Node>
   nodeAt(path: string): Node
   exists(node: Node): boolean | undefined
   put(node: Node, known: Known): void
-  /** Whether a node can meet a need. If so, it does from now on. */
+  /** Whether a node can meet a precondition. If so, it does from now on. */
   requires(node: Node, need: Omit<Need, "path">): boolean
   /** The same for its children. */
   requiresListing(listing: Listing): boolean

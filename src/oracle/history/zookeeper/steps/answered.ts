@@ -20,7 +20,7 @@ export function answered(operation: Operation, { parts }: Step, answer: Answer):
   if (operation.f === "close") return { kind: "change", isWrite: true, ends: true }
   if (parts.length === 0) return {}
   const results = resultsOf(operation, answer)
-  // Without the header of the answer, a node that was written tells the zxid.
+  // Without the header of the response, a node that was written tells the zxid.
   const zxid = answer.zxid ?? results.find(({ node }, index) => isWritten(parts[index]) && node?.mzxid)?.node?.mzxid
   return { kind: "change", zxid, parts: parts.map(({ write }, index) => partWith(write, results[index])) }
 }

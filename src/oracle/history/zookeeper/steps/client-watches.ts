@@ -7,7 +7,7 @@ import { never, type Watch } from "./step.ts"
 export interface ClientWatches {
   /** The watch that an answered read sets, unless the client has it already. */
   set(read: Read, exists: boolean, line: number, isLoose: boolean): Watch | undefined
-  /** A read without an answer may have set a watch. */
+  /** A read without a response may have set a watch. */
   maySet(read: Read): void
   /** The watches that an event uses up. Undefined if it may belong to a watch that nobody is sure of. */
   fire(notice: Notice, line: number): readonly Watch[] | undefined

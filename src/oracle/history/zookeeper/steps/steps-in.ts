@@ -18,14 +18,14 @@ interface Client {
   /** When its session began. A new session knows all that had happened. */
   since: number
   tellsConnections: boolean
-  /** The events since its last answer. Another server may know no more than that answer. */
+  /** The events since its last response. Another server may know no more than that answer. */
   events: readonly number[]
 }
 
 interface Open {
   readonly step: Step
   readonly operation: Operation
-  /** The newest zxid in any answer when it was sent. */
+  /** The newest zxid in any response when it was sent. */
   readonly known: number
 }
 
@@ -133,7 +133,7 @@ const stepOf = ({ name, session, since }: Client, request: Line<ZooKeeperEvent>)
   after: since,
 })
 
-/** Whether an answer shows everything that had happened when its request was sent. */
+/** Whether a response shows everything that had happened when its request was sent. */
 function isFresh({ operation, known }: Open, { zxid }: Answer, rules: Rules): boolean {
   if (isRead(operation)) return operation.final === true
   return operation.f !== "sync" || isFreshSync(rules, known, zxid)

@@ -18,9 +18,9 @@ export interface ConsumerGroup {
   readonly name: string
   /** The first partition of the topic that it reads. A topic that is created again has another one. */
   readonly reads: Partition
-  /** Each member with the epoch and the partitions of its last answer. */
+  /** Each member with the epoch and the partitions of its last response. */
   members: readonly Consumer[]
-  /** The partitions that each member reported in its last heartbeat. The answer may have asked it to revoke some. */
+  /** The partitions that each member reported in its last heartbeat. The response may have asked it to revoke some. */
   readonly held: Map<string, readonly number[]>
   /** The highest epoch so far. */
   epoch: number

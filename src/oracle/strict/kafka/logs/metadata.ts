@@ -56,7 +56,7 @@ export function* describeMissing(
 const isOrderly = ({ leader, isr, replicas }: Placement): boolean =>
   isr.includes(leader) && isr.every((broker) => replicas.includes(broker))
 
-/** Returns the leaders that a broker names. `known` are those of an earlier answer. */
+/** Returns the leaders that a broker names. `known` are those of an earlier response. */
 function* describe(
   partitions: number,
   broker: number,

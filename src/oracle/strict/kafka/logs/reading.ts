@@ -38,7 +38,7 @@ export function* read(
   })
 }
 
-/** A broker may end its answer after any batch. So the right records are those below the `next` offset of the answer. */
+/** A broker may end its response after any batch. So the right records are those below the `next` offset of the response. */
 function recordsOf(partition: Partition, request: Fetch, due: readonly Entry[]): readonly Expectation<Fetched>[] {
   const { offset, isolation, maxBytes } = request
   const isCommitted = isolation === "read_committed"

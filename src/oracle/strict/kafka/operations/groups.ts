@@ -27,7 +27,7 @@ export interface Round {
   readonly metadata?: { readonly [member: string]: string }
   /** A heartbeat of the other members was refused, so they joined too. Absent if there are no others. */
   readonly othersAlerted?: boolean
-  /** The first answer was MEMBER_ID_REQUIRED. Absent unless a new dynamic member joins in a version that has this error. */
+  /** The first response was MEMBER_ID_REQUIRED. Absent unless a new dynamic member joins in a version that has this error. */
   readonly idRequired?: boolean
 }
 
@@ -55,7 +55,7 @@ export interface ClassicOperations {
     }
     readonly answer: Round
   }
-  /** The members send their requests in this order. None waits for the answer to an earlier one. */
+  /** The members send their requests in this order. None waits for the response to an earlier one. */
   readonly syncGroup: {
     readonly request: InGroup & {
       readonly protocol: string
@@ -82,7 +82,7 @@ export interface ClassicOperations {
 
 /** The same for groups of KIP-848. */
 export interface ConsumerOperations {
-  /** One heartbeat of each consumer, in this order. Epoch 0 joins, and -1 leaves. The answer says what each must own now. */
+  /** One heartbeat of each consumer, in this order. Epoch 0 joins, and -1 leaves. The response says what each must own now. */
   readonly consumerHeartbeats: {
     readonly request: InGroup & { readonly consumers: readonly Consumer[] }
     readonly answer: { readonly consumers: readonly Consumer[] }

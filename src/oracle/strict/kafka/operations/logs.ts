@@ -28,7 +28,7 @@ export interface Produce extends Batch, Versions {
   readonly producer?: { readonly id: string; readonly epoch: number; readonly sequence: number } | undefined
   /** Makes the batch transactional. The client puts the name of the run before it. */
   readonly transactionalId?: string | number | undefined
-  /** The client closes the connection as soon as the request has left. The answer is empty. */
+  /** The client closes the connection as soon as the request has left. The response is empty. */
   readonly isCut?: boolean | undefined
   readonly hasWrongChecksum?: boolean | undefined
   /** The request goes to a broker that does not lead the partition. */
@@ -42,7 +42,7 @@ export interface Position {
 
 export interface Fetch extends Position, Versions {
   readonly isolation: Isolation
-  /** For the whole answer, and for the partition. */
+  /** For the whole response, and for the partition. */
   readonly maxBytes?: number | undefined
   /** Milliseconds that the broker may wait for a record. */
   readonly wait: number
@@ -69,25 +69,25 @@ export interface Fetched {
 
 /** Requests to the leader of a partition of the run's topic. */
 export interface LogOperations {
-  /** With acks=0 the answer has only `answered`. The client sends a request again while a coordinator is not ready. */
+  /** With acks=0 the response has only `answered`. The client sends a request again while a coordinator is not ready. */
   readonly produce: {
     readonly request: Produce
     readonly answer: { readonly offset?: number; readonly answered?: boolean }
   }
-  /** One request to each leader. The answer has an offset or an error for each batch. */
+  /** One request to each leader. The response has an offset or an error for each batch. */
   readonly produceToSeveral: {
     readonly request: { readonly batches: readonly Batch[] }
     readonly answer: { readonly results: readonly (number | string)[] }
   }
   readonly fetch: { readonly request: Fetch; readonly answer: Fetched }
-  /** One request to each leader. The answer has records or an error for each position. */
+  /** One request to each leader. The response has records or an error for each position. */
   readonly fetchFromSeveral: {
     readonly request: { readonly positions: readonly Position[] }
     readonly answer: { readonly results: readonly (Read | string)[] }
   }
-  /** Sends a fetch on a connection of its own, and leaves the answer to `awaitFetch`. */
+  /** Sends a fetch on a connection of its own, and leaves the response to `awaitFetch`. */
   readonly startFetch: { readonly request: Fetch; readonly answer: object }
-  /** The answer is empty if so much of the wait had passed that it tells nothing. */
+  /** The response is empty if so much of the wait had passed that it tells nothing. */
   readonly awaitFetch: {
     readonly request: object
     readonly answer: { readonly records?: Read; readonly waitedInFull?: boolean }

@@ -29,12 +29,12 @@ export interface OffsetOperations {
     }
     readonly answer: object
   }
-  /** The lists of the answer are in the order of `partitions`. */
+  /** The lists of the response are in the order of `partitions`. */
   readonly fetchOffsets: {
     readonly request: {
       readonly group: string
       readonly partitions: readonly number[]
-      /** Names no topic in the request. A partition that the answer leaves out gets the offset -1. */
+      /** Names no topic in the request. A partition that the response leaves out gets the offset -1. */
       readonly asksForAll?: boolean
       readonly requireStable?: boolean
       /** Another group, which the same request names first. */

@@ -49,7 +49,7 @@ export interface ProducerOperations {
   }
   /** Whether ApiVersions lists EndTxn. */
   readonly findEndTxn: { readonly request: object; readonly answer: { readonly listed: boolean } }
-  /** Only with KIP-890 does the answer have an identity. */
+  /** Only with KIP-890 does the response have an identity. */
   readonly endTransaction: {
     readonly request: { readonly by: Instance; readonly end: End }
     readonly answer: Partial<Identity>

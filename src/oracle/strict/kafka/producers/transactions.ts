@@ -23,7 +23,7 @@ const end = oneOf("commit", "abort")
 /** The next transaction has begun when a request with an old epoch arrives. */
 const hasBegun = fc.boolean()
 
-/** One byte ends the answer to a fetch before the marker. 0 is no limit. */
+/** One byte ends the response to a fetch before the marker. 0 is no limit. */
 const limit = oneOf(0, 1)
 
 type Commands = Readonly<Record<string, (protocol: Protocol) => Command<State>>>

@@ -41,7 +41,7 @@ export async function readPartition(
       ),
     )
     isWhole &&= next > last
-    // A write that got no answer may have come even later.
+    // A write that got no response may have come even later.
     last = Math.max(last, next - 1)
   }
   if (!isWhole) return
@@ -59,7 +59,7 @@ export async function readPartition(
   })
 }
 
-/** A server may answer in pages. The history gets them as one read, so that the judge sees a hole between two pages. */
+/** A server may answer in pages. The history gets them as one read, so that the checker sees a hole between two pages. */
 async function fetchAll(
   router: Router,
   { partition, offset: last }: Position,

@@ -38,9 +38,9 @@ export function checkFinalOffsets({ blames, settings }: Cluster, { commits, told
   const settled = commits
     .filter(({ isAcknowledged, transaction }) => isAcknowledged && isCommitted(transaction))
     .sort((a, b) => settledAt(b) - settledAt(a))
-  // Of the answers with one offset, the last is the hardest to explain.
+  // Of the responses with one offset, the last is the hardest to explain.
   const finals = new Map(told.filter(({ isFinal }) => isFinal).map((one) => [one.offset, one]))
-  // A client that retries has the answer to its last copy, and an earlier one may still be under way.
+  // A client that retries has the response to its last copy, and an earlier one may still be under way.
   const mayComeLate = ({ isAcknowledged, transaction }: Commit): boolean =>
     !isAcknowledged || (settings.retries && transaction === undefined)
   let newest: Commit | undefined

@@ -49,7 +49,7 @@ function roundRules(members: readonly Joiner[], lastGeneration: number): readonl
 const single = <Value>(values: readonly Value[] = []): Value | undefined =>
   values.length === 1 ? values[0] : undefined
 
-/** The new generation of a group, if the answers agree on one. */
+/** The new generation of a group, if the responses agree on one. */
 function generationOf(
   round: Answer<Round>,
   members: readonly Joiner[],

@@ -23,7 +23,7 @@ const bystanders = (group: ConsumerGroup, senders: Consumers): Consumers =>
     .filter(({ name }) => !senders.some((sender) => sender.name === name))
     .map((member) => ({ ...member, partitions: [...member.partitions, ...(group.held.get(member.name) ?? [])] }))
 
-/** Whether each answer gives only partitions that no other member holds. */
+/** Whether each response gives only partitions that no other member holds. */
 function hasOneOwnerEach(state: State, group: ConsumerGroup, senders: Consumers, answers: Consumers): boolean {
   const all = [...bystanders(group, senders), ...senders, ...answers]
   return answers.every(({ name, partitions }) => {

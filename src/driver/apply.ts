@@ -44,8 +44,10 @@ export function crash(
   brokers: readonly BrokerId[],
   servers: readonly number[] = [],
 ): Situation {
-  const after = brokers.reduce((now, broker) => applyEvent(driver, now, "CrashBroker", { broker }) ?? now, situation)
-  return servers.reduce((now, server) => applyEvent(driver, now, "CrashServer", { server }) ?? now, after)
+  let now = situation
+  for (const broker of brokers) now = applyEvent(driver, now, "CrashBroker", { broker }) ?? now
+  for (const server of servers) now = applyEvent(driver, now, "CrashServer", { server }) ?? now
+  return now
 }
 
 /** How a broker comes back: with all that was on its disk, with an empty disk, or without the last record of each log. */
@@ -56,17 +58,17 @@ const returns = {
 } as const
 
 /** Brokers that are down start again. A broker without records has nothing to lose. */
-export const startAgain = (
+export function startAgain(
   driver: Driver,
   situation: Situation,
   brokers: readonly BrokerId[],
   how: keyof typeof returns = "whole",
-): Situation =>
-  brokers.reduce(
-    (now, broker) =>
-      applyEvent(driver, now, returns[how], { broker }) ?? applyEvent(driver, now, returns.whole, { broker }) ?? now,
-    situation,
-  )
+): Situation {
+  let now = situation
+  for (const broker of brokers)
+    now = applyEvent(driver, now, returns[how], { broker }) ?? applyEvent(driver, now, returns.whole, { broker }) ?? now
+  return now
+}
 
 /**
  * What becomes of a KRaft quorum when controllers fail or return. While a majority runs, another one takes over. The one that
@@ -86,6 +88,7 @@ export function withQuorum(driver: Driver, situation: Situation, change: QuorumC
     { from: controllerProcess, to: brokerProcess(broker) },
   ])
   const action = change === "lost" ? "CutLink" : "HealLink"
-  const changed = { ...situation, hasQuorum: change === "back" }
-  return links.reduce((now, link) => applyEvent(driver, now, action, link) ?? now, changed)
+  let now: Situation = { ...situation, hasQuorum: change === "back" }
+  for (const link of links) now = applyEvent(driver, now, action, link) ?? now
+  return now
 }

@@ -4,7 +4,7 @@ import { upTo } from "../model/up-to.ts"
 
 /**
  * A model of a cluster that is driven from outside, and not searched. Its user chooses each event with `applyEvent`, and `settle` then
- * runs the protocol along one fair schedule. Both return a new `Situation`, so a user can go back to any earlier one.
+ * runs the protocol along one fair schedule. Both return a new `DriverState`, so a user can go back to any earlier one.
  */
 export interface Driver {
   readonly brokers: readonly BrokerId[]

@@ -3,10 +3,10 @@ import type { EnabledStep } from "../engine/index.ts"
 import { type DataPlane, withExpiredMetadata } from "../model/broker/index.ts"
 import type { Driver, Situation } from "./driver.ts"
 
-/** What the cluster does until it stops. */
+/** Which steps `settle` may take, and when it stops. */
 export interface Settling {
   readonly until?: (state: DataPlane) => boolean
-  /** Whether consumers read. They do only where that is the question, because the rest is faster without them. */
+  /** Whether consumers read. Off by default, because a cluster settles faster without them. */
   readonly reads?: boolean
   /** Whether everything that is down comes back. */
   readonly heals?: boolean

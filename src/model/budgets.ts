@@ -5,11 +5,14 @@ import { invariant } from "../support/errors.ts"
 /** How much is left of each kind of fault and request. A kind that is not listed has nothing left. */
 export type Budgets = Readonly<Record<string, number>>
 
+/** Each unit of a budget multiplies the states, so a larger value is probably a typing error. */
+const budgetMax = 100
+
 /** A budget in a configuration, with its default. */
-export const most = (standard: number, about: string) => z.int().min(0).max(100).default(standard).describe(about)
+export const most = (standard: number, about: string) => z.int().min(0).max(budgetMax).default(standard).describe(about)
 
 /** A budget that is 0 unless a scenario names it. Only then is it part of the states. */
-export const optionalBudget = (about: string) => z.int().min(0).max(100).optional().describe(about)
+export const optionalBudget = (about: string) => z.int().min(0).max(budgetMax).optional().describe(about)
 
 /** The budgets of an initial state. A kind without a default is listed only where a scenario names it. */
 export const listed = (given: Readonly<Record<string, number | undefined>>): Budgets =>

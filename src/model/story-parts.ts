@@ -4,7 +4,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 export type StoryPart<S> = Partial<Omit<Story<S>, "within">>
 
-/** One timeline from several parts, which speak in their order. */
+/** Joins several parts into one timeline. Their events appear in the order of the parts. */
 export const combined = <S>(...parts: readonly StoryPart<S>[]): Story<S> => ({
   summary: (...given) => Object.assign({}, ...parts.map((part) => part.summary?.(...given))),
   happenings: (...given) => parts.flatMap((part) => part.happenings?.(...given) ?? []),
@@ -22,7 +22,7 @@ export function filled(template: string, fields: Fields): string | undefined {
   return /\{\w+\}/.test(text) ? undefined : text
 }
 
-/** Words for actions, by name: who does what. `{name}` stands for a field of the choice. */
+/** A description template for each action: who does what. `{name}` stands for a field of the choice. */
 export type Deeds = Readonly<Record<string, readonly [who: string, does: string, weight?: "minor"]>>
 
 /** What a step did, as far as its action and its choice say. */

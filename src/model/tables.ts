@@ -1,6 +1,6 @@
 /*
- * The model never changes the tables of its metadata. It copies them, which is the fastest way for the few entries of a search. An
- * open cluster has thousands, so it makes its tables `layered`. The functions here give the same entries for both forms.
+ * The model never changes the tables of its metadata. It copies them, which is the fastest way for the few entries of a search. A
+ * served cluster has thousands, so its tables are layered. The functions here give the same entries for both forms.
  */
 
 type Table<V> = Readonly<Record<string, V>>

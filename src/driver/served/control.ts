@@ -32,7 +32,7 @@ export class Control {
   readonly #afterStep: () => void
   #mayElect = true
 
-  /** `afterStep` hears of each step that may have begun or ended a leadership. */
+  /** `afterStep` is called after each step that may have begun or ended a leadership. */
   constructor(open: OpenCluster, fencesAtOnce: boolean, afterStep: () => void) {
     this.#open = open
     this.#brokerSteps = fencesAtOnce ? ["ExpireLostSession", ...brokerSteps] : brokerSteps
@@ -91,8 +91,10 @@ export class Control {
     // A broker can have a request for each partition, and one commit then serves them all.
     for (const name of this.#brokerSteps)
       for (const broker of brokers)
-        for (let left = partitions.length; left >= 0 && this.take(name, { broker, upTo: "newest" }); left -= 1)
+        for (let left = partitions.length; left >= 0; left -= 1) {
+          if (!this.take(name, { broker, upTo: "newest" })) break
           hasMoved = true
+        }
     return hasMoved
   }
 

@@ -21,7 +21,7 @@ import { TransactionCalls } from "./transaction-calls.ts"
 import { ClusterView } from "./view.ts"
 import { type Write, type WriteError, Writes } from "./writes.ts"
 
-/** What an open cluster needs from its server. */
+/** What a served cluster needs from its server. */
 export interface Surroundings {
   readonly codec: ConsumerCodec
   /** Whether the controller fences a silent broker at once. Otherwise `ExpireLostSession` waits for a timer. */
@@ -37,11 +37,17 @@ export interface Surroundings {
 /** What only the driver calls on its parts. */
 type Scheduling = "advance" | "collect" | "followLeaders"
 
+/** Only properties read the history, and it would grow forever. It is cleared after this many calls of `settle`. */
+const historyResetInterval = 1000
+
+/** Raises the bound on the rounds of one `settle`, because each partition can need ISR changes of its own. */
+const roundsPerPartition = 4
+
 /** A test suite starts many equal clusters. Only the first needs to elect a controller and register its brokers. */
 const bootedStates = new WeakMap<OpenRules, Map<string, string>>()
 
 /**
- * Drives an open cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
+ * Drives a served cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
  * Unlike `Driver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
  * costs about the same in a large cluster.
  */
@@ -134,8 +140,12 @@ export class OpenDriver extends ClusterView {
 
   /** Holds or releases the fetches in which a broker has a role. */
   setHeld(role: "follower" | "leader", broker: BrokerId, isHeld: boolean): void {
-    this.#replication.held[role][isHeld ? "add" : "delete"](broker)
-    if (!isHeld) this.#disturb()
+    const held = this.#replication.held[role]
+    if (isHeld) held.add(broker)
+    else {
+      held.delete(broker)
+      this.#disturb()
+    }
   }
 
   /** A broker writes its high watermarks to disk. */
@@ -165,19 +175,20 @@ export class OpenDriver extends ClusterView {
     const round = (): boolean => {
       if (this.#isControlUnsettled) this.#settleControl()
       for (const [partition, isDisturbed] of this.#unsettled)
-        if ((only ?? partition) === partition) this.#replicate(partition, isDisturbed)
+        if (only === undefined || only === partition) this.#replicate(partition, isDisturbed)
       this.#groups.advance()
       this.#isControlUnsettled = this.#control.hasRequests
       return (
         this.#transactions.advance() || this.#isControlUnsettled || (only === undefined && this.#unsettled.size > 0)
       )
     }
-    this.#report(runRounds(round, () => [state, ...fetches.values()], 4 * this.kraft.kafka.partitions.length))
+    this.#report(
+      runRounds(round, () => [state, ...fetches.values()], roundsPerPartition * this.kraft.kafka.partitions.length),
+    )
     this.#transactions.collect()
     this.#writes.collect()
-    // Only properties read the history, and it would grow forever.
     this.#settlings += 1
-    if (this.#settlings % 1000 === 0) state.history = emptyHistory()
+    if (this.#settlings % historyResetInterval === 0) state.history = emptyHistory()
   }
 
   #report(outcome: Outcome): void {
@@ -209,7 +220,7 @@ export class OpenDriver extends ClusterView {
   }
 
   #settleControl(): void {
-    // Also a rejected change of an ISR lets its leader go on.
+    // A rejected ISR change leaves the metadata as it is, but it also unblocks the leader.
     for (const { partition } of Object.values(this.#open.state.controllerChannels).flat()) this.#disturb(partition)
     this.#report(this.#control.settle())
     const before = this.#settledMetadata

@@ -11,6 +11,9 @@ import type { OpenCluster } from "../../model/served/cluster.ts"
 import { type Outcome, runRounds } from "./rounds.ts"
 import { attempt } from "./steps.ts"
 
+/** A follower that catches up needs a round for each fetch, and one for its response. */
+const roundsPerFetch = 2
+
 const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as const)
 
 /** Takes the steps between leaders and followers, for one partition at a time. */
@@ -56,7 +59,7 @@ export class Replication {
       return runRounds(
         () => this.#deliver(partition) || (isDisturbed && this.#retry(partition)),
         () => [replicas, state.fetchChannels],
-        2 * longest * replicas.length,
+        roundsPerFetch * longest * replicas.length,
       )
     } finally {
       state.fetchChannels = common

@@ -17,7 +17,7 @@ type ServedSystem = (typeof servedSystems)[number]
 
 const keysOf = (part: string, names: string): readonly string[] => words(names).map((name) => `${part}.${name}`)
 
-/** Choices of the model's own clients, of changing voters, and of steps that an open cluster does not take. */
+/** Choices of the model's own clients, of changing voters, and of steps that a served cluster does not take. */
 export const withoutEffect = new Set([
   ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
   ...keysOf("group", "grain lateJoin lateHeartbeat offsetExpiry"),

@@ -43,7 +43,7 @@ type TransactionSteps = Record<"HandleInitProducerId" | "HandleAddPartitions" | 
   Record<"ApplyTransactionState" | "CompleteTransaction" | "TimeOutTransaction", Place> &
   Record<"LoadCoordinator", OfBroker>
 
-/** All actions that an open cluster takes. */
+/** All actions that a served cluster takes. */
 export type Steps = Events & QuorumSteps & ControlSteps & ReplicationSteps & TransactionSteps
 
 function actionOf({ actions }: OpenCluster, name: keyof Steps): Action<OpenState> {

@@ -14,7 +14,7 @@ import { attempt, type Steps } from "./steps.ts"
 import { Tickets } from "./tickets.ts"
 
 export interface TransactionResult extends OutsideAnswer {
-  /** That of the last record of a batch. */
+  /** The offset of the last record of the appended batch. */
   readonly lastOffset?: number
 }
 

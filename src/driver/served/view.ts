@@ -25,7 +25,7 @@ export interface QuorumView {
   readonly observers: readonly { readonly id: BrokerId; readonly logEnd: number }[]
 }
 
-/** All that a server can read of an open cluster. Nothing here changes it. */
+/** All that a server can read of a served cluster. Nothing here changes it. */
 export class ClusterView {
   /** The configuration, which the model's decisions take as an argument. */
   readonly kraft: Kraft

@@ -103,7 +103,7 @@ export interface Kafka<B extends Behaviour = Behaviour> {
   /** Null in a cluster without transactions. */
   readonly transactions: TransactionSupport | null
   /** Whether the clients are outside the model. No property reads the history of such a cluster, so steps may leave it out. */
-  readonly isOpen?: true
+  readonly isServed?: true
 }
 
 /** What transactions change for brokers. */

@@ -6,7 +6,7 @@
  * - `behaviour/`: the choices between current, older and wrong behaviour.
  * - `client/`, `replica/`: the state of each, and the functions that change it.
  * - `decisions/`: pure functions over plain data, such as elections and truncation points.
- * - `story/`: how a trace is told.
+ * - `descriptions/`: the text of a trace's timeline.
  */
 
 export { freshBroker } from "./actions/brokers/lifecycle.ts"

@@ -38,12 +38,12 @@ export type TopicConfig = z.output<typeof topic>
 export const partitionsAtMost = (config: TopicConfig): number => Math.max(config.partitions, config.expandsTo ?? 0)
 
 /**
- * All partitions of all topics. Every step of a run looks at each of them, so that a thousand would take a minute before
- * the first run begins; and they are alike, so that a few show what many do.
+ * The limit for the partitions of all topics together. Every step looks at each partition, so many make a run slow, and a few
+ * show the same behaviour.
  */
 const partitionsMax = 64
 
-/** As Kafka has them (`Topic.java`). */
+/** The topic names that Kafka accepts (`Topic.java`). */
 export const topicName = /^(?!\.{1,2}$)[a-zA-Z0-9._-]{1,249}$/
 
 /** The topics that can exist, by name. */
@@ -72,7 +72,7 @@ interface Sizes {
   readonly spareBrokers: number
 }
 
-/** What is wrong with topics that are each right by themselves. */
+/** The errors that involve several topics, or a topic and the number of brokers. */
 export const mistakesInTopics = ({ topics, brokers, spareBrokers }: Sizes): readonly Mistake[] => [
   ...mistakesBetween(topics),
   ...Object.entries(topics).flatMap(([topic, { replicationFactor, exists }]) => {
@@ -91,7 +91,7 @@ function mistakesBetween(topics: Topics): readonly Mistake[] {
   }
   const names = Object.keys(topics)
   return names.flatMap((name, index) => {
-    // Such as `constructor`: looked up in a record that lacks it, it is there all the same.
+    // Every object inherits names such as `constructor`, so such a topic would always seem to exist.
     if (name in {})
       return [{ path: [name], message: `expected a name that is not reserved in JavaScript, found ${name}` }]
     const other = names.slice(0, index).find((earlier) => metricName(earlier) === metricName(name))

@@ -82,7 +82,8 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
 /** Whether `outageOrder` lets a broker crash or restart now. */
 function isNext({ kafka, budgets }: CompactionConfig, state: Visible<CompactedPartition>, broker: BrokerId): boolean {
   const crashes = budgets.brokerCrashes - (state.budgets.brokerCrashes ?? 0)
-  return (kafka.outageOrder[2 * crashes - state.down.length] ?? broker) === broker
+  const restarts = crashes - state.down.length
+  return (kafka.outageOrder[crashes + restarts] ?? broker) === broker
 }
 
 /** Raises the leader's high watermark to what the whole ISR has. */

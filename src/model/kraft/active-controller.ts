@@ -30,8 +30,8 @@ export function dropAnswers(draft: Draft<KraftCluster>, keeps: number): void {
 }
 
 /** Everything up to a version is committed. */
-export function commit({ isOpen }: Kafka, draft: Draft<KraftCluster>, version: Version): void {
-  if (!isOpen) recordCommit(draft, version)
+export function commit({ isServed }: Kafka, draft: Draft<KraftCluster>, version: Version): void {
+  if (!isServed) recordCommit(draft, version)
   draft.metadataLog.committed = version.offset
   forgetOldVersions(draft)
 }
@@ -43,5 +43,5 @@ export const canBeFenced = (rules: KraftBehaviour, registration: BrokerRegistrat
 /** KAFKA-18138: a new controller had no session for a broker that had died with the old one, and so never fenced it. */
 const startsWithoutSessions = (rules: KraftBehaviour): boolean => rules.failoverSessions === "none"
 
-/** Wrong: the next controller may lack the records behind a response. */
+/** A mutant: the next controller may lack the records behind a response. */
 const answersBeforeCommit = (rules: KraftBehaviour): boolean => rules.answers === "atOnce"

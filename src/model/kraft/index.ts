@@ -3,7 +3,7 @@
  *
  * - `actions/`: everything that can happen, beside what brokers and clients do in any cluster (`broker/actions`).
  * - `brokers/`: how a broker follows the metadata log, and asks for another ISR.
- * - `controller/`: pure functions that make the next metadata of the last.
+ * - `controller/`: pure functions that compute the next version of the metadata.
  * - `quorum/`: how the controllers elect a leader and replicate the metadata log.
  */
 

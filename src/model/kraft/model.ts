@@ -143,8 +143,8 @@ export function quorumAlone(config: KraftClusterConfig) {
 /** The controllers of the quorum, voters first. None where it is one process. */
 function controllersOf({ kraft }: Pick<KraftClusterConfig, "kraft">): readonly VoterId[] {
   const { grain, controllers, spareControllers } = kraft
-  const count = grain === "log" ? 0 : controllers + (grain === "voters" ? spareControllers : 0)
-  return upTo(count)
+  if (grain === "log") return []
+  return upTo(grain === "voters" ? controllers + spareControllers : controllers)
 }
 
 /** All processes have just been started. The topics exist, and nobody leads their partitions yet. */

@@ -67,7 +67,11 @@ function roundOf(draft: object, turns: Turns): number {
     since += 1
     const now = stateAtTurn()
     if (now === mark) return since
-    if (since === limit) [mark, since, limit] = [now, 0, 2 * limit]
+    if (since === limit) {
+      mark = now
+      since = 0
+      limit *= 2
+    }
   }
   invariant(false, "prompt deliveries never come to an end")
 }

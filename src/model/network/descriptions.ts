@@ -15,7 +15,7 @@ export const messagesIn = <M>(
     return messages.flatMap((message) => describe(message, { from: processText(from), to: processText(to) }) ?? [])
   })
 
-/** What a process received, and from whom. `what` has its article: `a fetch`, `the answer to its fetch`. */
+/** What a process received, and from whom. `what` has its article: `a fetch`, `the fetch response`. */
 export const received = (to: string, what: string, from: string): Happening => ({
   who: to,
   does: `receives ${what} from ${from}`,
@@ -23,7 +23,7 @@ export const received = (to: string, what: string, from: string): Happening => (
   arrow: { from, to, says: messageText(what) },
 })
 
-/** `the answer to its fetch` → `answer to fetch` */
+/** `the response to its fetch` → `response to fetch` */
 const messageText = (what: string): string =>
   what
     .replace(/^(?:an?|the) /, "")

@@ -72,7 +72,9 @@ function finerSteps<S extends object>(
 ): readonly FinerStep<S>[] {
   const definition = actions.find((one) => one.name === name)
   if (definition === undefined || prompt.length === 0) return []
-  let after = changed(before, (draft: Draft<S>) => void definition.effect(draft, choice))
+  let after = changed(before, (draft: Draft<S>) => {
+    definition.effect(draft, choice)
+  })
   const steps: FinerStep<S>[] = [{ action: name, choice, after }]
   while (steps.length < finerStepsMax) {
     let next: Step | undefined

@@ -1,4 +1,5 @@
 import type { Draft } from "immer"
+import { sequenceModulus } from "../broker/decisions/producer-state.ts"
 import { firstKept } from "../broker/replica/sparse-log.ts"
 import type { DeletedBatch, Replica } from "../broker/replica/state.ts"
 import { type Content, isWritten, type Marker } from "../transactions/entries.ts"
@@ -11,7 +12,7 @@ export interface ActiveProducer {
   lastOffset: number
   /** Where its last data batch of that epoch ends. */
   lastData: number | null
-  /** That of its last marker. */
+  /** The coordinator epoch in its last marker. */
   coordinatorEpoch: number
   currentTxnStartOffset: number
 }
@@ -41,7 +42,7 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
     const known = producers.get(id) ?? { ...unknown }
     if (isExpired) producers.delete(id)
     else producers.set(id, known)
-    if (sequence !== undefined) Object.assign(known, { lastSequence: sequence % 2 ** 31, lastData: at })
+    if (sequence !== undefined) Object.assign(known, { lastSequence: sequence % sequenceModulus, lastData: at })
     else if (producerEpoch !== known.producerEpoch) Object.assign(known, { lastSequence: -1, lastData: null })
     return Object.assign(known, { producerEpoch, lastOffset: at - delta })
   }

@@ -34,7 +34,7 @@ import { isOutsideCall, type Transactions, transactionsFrom } from "../transacti
 import { upTo } from "../up-to.ts"
 
 /*
- * An open cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so
+ * A served cluster has the state and the actions of the model `kraft` with transactions. But its clients are outside the model, so
  * nobody knows its topics, producers and requests in advance. Their lists follow the state, and the driver names the choices.
  */
 
@@ -78,7 +78,7 @@ export interface OpenCluster {
 }
 
 interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
-  /** Hears of each batch that transactions append, and gives its entries their value. */
+  /** Is called for each batch that transactions append, and gives its entries their value. */
   appending(partition: PartitionName, first: Content): number
 }
 
@@ -115,10 +115,10 @@ export function openCluster(
   const fixed = kraftFrom(config)
   const partitions: PartitionName[] = []
   const fetches = new Map<PartitionName, FetchChannels>()
-  const kafka: Kafka = { ...fixed.kafka, partitions, topicConfigs, isOpen: true }
+  const kafka: Kafka = { ...fixed.kafka, partitions, topicConfigs, isServed: true }
   const kraft = { ...fixed, kafka }
   const state: Draft<OpenState> = {
-    // No object may stand in two places.
+    // Steps change the state in place, so no object may be shared. The round trip through JSON copies each one.
     ...JSON.parse(booted ?? JSON.stringify(coldStart(config, kafka, voters))),
     producers: {},
     members: {},
@@ -160,7 +160,7 @@ export function openCluster(
   }
 }
 
-/** Their lists of choices are those of this moment. */
+/** The actions of a served cluster. Their lists of choices miss later topics and requests, so the driver passes its own. */
 export const openActions = (
   kraft: Kraft,
   voters: readonly VoterId[],

@@ -9,10 +9,10 @@ import type { ProducerSnapshot } from "../compaction/producers.ts"
 import { activeProducers } from "./active-producers.ts"
 import { stableEndOf, transactionIndexOf } from "./transaction-index.ts"
 
-/* Connects the cleaner of the model `compaction` to a replica of an open cluster. */
+/* Connects the cleaner of the model `compaction` to a replica of a served cluster. */
 
 export interface NumberedBatch extends Batch {
-  /** The number of its bytes. */
+  /** The number under which the server stores its bytes. */
   readonly value: number
 }
 
@@ -58,8 +58,10 @@ export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }
     const kept = byLast.get(last)
     const isRemembered = isProducerState(counts, entry)
     if (gap.epoch !== entry.epoch) gap = gapEntry(entry.epoch)
-    if (kept === undefined) log.fill(gap, first, last)[last] = isRemembered ? { ...entry, ...gap } : gap
-    else if (kept.value !== entry.value) renumber(log, first, kept)
+    if (kept === undefined) {
+      log.fill(gap, first, last)
+      log[last] = isRemembered ? { ...entry, ...gap } : gap
+    } else if (kept.value !== entry.value) renumber(log, first, kept)
     last = first - 1
   }
   index.keepOnly(new Set(aborted.map(({ last }) => last)), log)

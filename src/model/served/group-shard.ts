@@ -35,7 +35,7 @@ export interface ShardContext extends Pick<GroupContext, "rules" | "codec"> {
   appended(): void
 }
 
-/** Connects the coordinator runtime to a broker of an open cluster, while it leads `__consumer_offsets` in one epoch. */
+/** Connects the coordinator runtime to a broker of a served cluster, while it leads `__consumer_offsets` in one epoch. */
 export class GroupShard {
   readonly groups = new Map<string, GroupEntry<Commit>>()
   readonly leaderEpoch: number
@@ -80,7 +80,8 @@ export class GroupShard {
   /** Acts on what has been committed since the last call. */
   advance(): void {
     this.#replay()
-    while (completeOperation(this.#shard));
+    let hasCompleted = true
+    while (hasCompleted) hasCompleted = completeOperation(this.#shard)
   }
 
   check(pending: PendingCommit<Commit>): TransactionError | null {

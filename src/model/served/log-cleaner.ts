@@ -36,6 +36,7 @@ export function directoryOf({ log }: Replica): object {
   return directory
 }
 
+/** Cleaning copies the log, which is not worth it for fewer dirty entries. */
 const dirtyMin = 256
 
 /** As with `min.cleanable.dirty.ratio`, half of a log must be dirty. So each entry is copied about once. */
@@ -98,7 +99,7 @@ function cleanAlike(follower: Draft<Replica>, { log, logStart, epochs, leaderEpo
 function forgetDeleted(replica: Draft<Replica>): void {
   const { log, logStart } = replica
   // Records can be deleted up to the middle of a batch.
-  const end = logStart && logStart - (log[logStart]?.offsetDelta ?? 0)
+  const end = logStart === 0 ? 0 : logStart - (log[logStart]?.offsetDelta ?? 0)
   if (!isWorthCleaning(replica, end)) return
   const batches: (Entry | null)[][] = []
   const counts = new Map<string, number>()

@@ -27,7 +27,7 @@ export class TransactionIndex {
       this.#aborted.length = 0
       this.#end = 0
     }
-    this.#end ||= Math.min(firstKept(entries), highWatermark)
+    if (this.#end === 0) this.#end = Math.min(firstKept(entries), highWatermark)
     while (this.#end < highWatermark) {
       const offset = this.#end
       const content = entries[offset]?.content

@@ -43,7 +43,7 @@ export function checkSequence(
 const refusesUnknownProducers = ({ producerState }: Pick<Behaviour, "producerState">): boolean =>
   producerState === "refused"
 
-/** Wrong: a later batch can overtake one that was lost. */
+/** A mutant: a later batch can overtake one that was lost. */
 const acceptsGaps = ({ sequenceGap }: Pick<Behaviour, "sequenceGap">): boolean => sequenceGap === "accepted"
 
 /** A fix that no release has (KAFKA-15591): a log that never had a record takes only sequence number 0. */

@@ -1,8 +1,11 @@
 import { firstKept } from "../replica/sparse-log.ts"
 import type { DeletedBatch, Entry } from "../state.ts"
 
-/** So many batches of each producer are remembered, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
+/** How many batches of each producer a broker remembers, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
 export const batchesRetained = 5
+
+/** Sequence numbers are signed 32-bit integers, and wrap around to 0. */
+export const sequenceModulus = 2 ** 31
 
 /** A batch as its producer has numbered it. `sequence` is that of its first record, and the others follow without a gap. */
 export interface NumberedBatch {
@@ -85,7 +88,7 @@ export const duplicateIn = (
 /** The number with which the next batch must begin. A new epoch begins at 0 (ProducerAppendInfo.checkSequence). */
 export function nextSequence(known: ProducerState | null, epoch: number): number {
   const last = known?.batches[0]
-  return last?.epoch === epoch ? (last.sequence + last.count) % 2 ** 31 : 0
+  return last?.epoch === epoch ? (last.sequence + last.count) % sequenceModulus : 0
 }
 
 /** The last batches of each producer, of those given from the oldest to the newest. */

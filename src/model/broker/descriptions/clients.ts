@@ -25,7 +25,7 @@ export function clientNews(
   })
 }
 
-/** The records that were acknowledged. That their leader commits them goes without saying. */
+/** The records that were acknowledged. That implies the commit, so the timeline omits it. */
 export function acknowledgements(before: DataPlane, after: DataPlane, partition: PartitionName): readonly Happening[] {
   const added = (kind: "acknowledged" | "acknowledgedByLeader"): readonly string[] =>
     (after.history[kind]?.[partition] ?? []).slice(before.history[kind]?.[partition]?.length ?? 0).map(recordText)
@@ -46,7 +46,8 @@ function readNews({ history: was }: DataPlane, { history: is }: DataPlane, key: 
 }
 
 function ownNews(was: Client, is: Client, partition: PartitionName): readonly string[] {
-  const [from = 0, to = from] = [was.positions[partition], is.positions[partition]]
+  const from = was.positions[partition] ?? 0
+  const to = is.positions[partition] ?? from
   const hasJumped = to !== from && (to !== from + 1 || is.lastEpochs[partition] === undefined)
   const preferred = is.preferred[partition]
   return those(

@@ -4,7 +4,7 @@ const broker = "broker {broker}"
 const client = "client {client}"
 const admin = "an administrator"
 
-/** What people, faults, brokers and clients do in both modes. A deed is minor if the change of the state tells it better. */
+/** Describes the actions that both modes have. An entry is minor if the description of the state change says more. */
 export const deeds: Deeds = {
   CrashBroker: [broker, "crashes"],
   RestartBroker: [broker, "restarts"],

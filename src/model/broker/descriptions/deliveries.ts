@@ -59,7 +59,7 @@ type AnyMessage = FetchMessage | ClientMessage | ControllerMessage
 /** Errors with which a broker says that the other side is behind or ahead. They accompany every election. */
 const passing: readonly string[] = ["NOT_LEADER", "FENCED_LEADER_EPOCH", "UNKNOWN_LEADER_EPOCH"]
 
-/** The requests that a step has answered with an error. */
+/** The requests that a step has rejected with an error. */
 export function refusals(
   before: Channels<AnyMessage>,
   after: Channels<AnyMessage>,
@@ -72,7 +72,8 @@ export function refusals(
       const from = processText(ends(link).from)
       const to = processText(ends(link).to)
       const isOfController = message.kind === "AlterPartitionResponse"
-      const who = !isOfController ? from : from === "controller" ? "the controller" : asController(from)
+      let who = from
+      if (isOfController) who = from === "controller" ? "the controller" : asController(from)
       const what =
         "value" in message ? `r${message.value}` : `the ${messageName(message).replace("response", "request")} of ${to}`
       const isMinor =

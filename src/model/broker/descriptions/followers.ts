@@ -21,7 +21,7 @@ export function responseTo(
   return first && "result" in first && has.length < had.length ? resultText(first.result) : ""
 }
 
-/** Where a follower parts from its leader, and why it stops fetching. `response` is what the leader has just said. */
+/** Where a follower diverges from its leader, and why it stops fetching. `response` is what the leader has just said. */
 export function followerNews(
   was: Replica | null,
   is: Replica,

@@ -19,7 +19,7 @@ import { legend, summaryOf } from "./summary.ts"
 /** Finds the cluster's metadata in a state. */
 type MetadataOf<S> = (state: S) => StoredMetadata
 
-/** What brokers, clients and the people around them do. A mode's controller speaks between this part and `kafkaStory`. */
+/** Describes the step itself. Each mode puts the events of its controller between this part and `kafkaStory`. */
 export const kafkaDeeds: StoryPart<DataPlane> = {
   happenings: (before, after, step) => [
     ...deliveryOf(step),
@@ -87,7 +87,8 @@ const naming = (partition: PartitionName, { does, implies = [], ...rest }: Happe
 const leadersFirst = (state: DataPlane, partition: PartitionName): readonly BrokerId[] => {
   const leads = (broker: BrokerId): boolean =>
     (state.replicas[replicaName(broker, partition)]?.leadership ?? null) !== null
-  return brokerIds(state).toSorted((a, b) => Number(leads(b)) - Number(leads(a)))
+  const brokers = brokerIds(state)
+  return [...brokers.filter(leads), ...brokers.filter((broker) => !leads(broker))]
 }
 
 const stopped = (before: DataPlane, after: DataPlane, action: string): readonly Happening[] =>

@@ -12,7 +12,7 @@ export interface Copy {
   readonly minInsyncReplicas: number
 }
 
-/** What a leader commits, and when its view of the ISR parts from the stored one. */
+/** What a leader commits, and when its view of the ISR differs from the stored one. */
 export function leaderNews(was: Replica | null, is: Replica, state: DataPlane, copy: Copy): readonly string[] {
   const old = was?.leadership?.isr
   const now = is.leadership?.isr

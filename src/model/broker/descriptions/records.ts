@@ -2,13 +2,16 @@ import type { Entry, Replica } from "../state.ts"
 import { logChange } from "./log.ts"
 
 /** A record as the properties name it. The timeline of transactions gives their entries a `label`. */
-export const recordText = ({ value, label }: { readonly value: number; readonly label?: string }): string =>
-  label ?? (value > 0 ? `r${value}` : value < 0 ? `t${-value}` : "a control record")
+export function recordText({ value, label }: { readonly value: number; readonly label?: string }): string {
+  if (label !== undefined) return label
+  if (value > 0) return `r${value}`
+  return value < 0 ? `t${-value}` : "a control record"
+}
 
 /** The records of a log, without those that were deleted. */
 export const recordsText = (log: Replica["log"]): string => entriesOf(log).map(recordText).join(" ")
 
-/** What became of the records. A broker that was down has cut nothing off, but lost it. `response` is what its leader has said. */
+/** How a log has changed. If the broker was down, missing records were lost, not truncated. `response` is that of its leader. */
 export function recordNews(was: Replica | null, is: Replica, wasUp: boolean, response: string): readonly string[] {
   const { log: old = [], logStart = 0 } = was ?? {}
   const deleted = recordsText(old.slice(logStart, is.logStart))

@@ -33,7 +33,7 @@ export function topicNews(old: StoredMetadata, now: StoredMetadata, partition: P
   )
 }
 
-/** Who was elected leader of a partition, and who came into its ISR and left it. A new leader epoch is a turn. */
+/** Who was elected leader of a partition, and who came into its ISR and left it. A new leader epoch is a turning point of the timeline. */
 export function partitionNews(was: Stored | undefined, is: Stored | undefined): readonly Happening[] {
   if (was === is || is === undefined) return []
   const news = [...leaderNews(was, is), ...(was ? isrNews(was, is) : [])]
@@ -51,7 +51,8 @@ function leaderNews(
   // The end of a reassignment adds its new leader to the ISR and elects it in one decision.
   const isHandedOver = was?.leader != null && !replicas.includes(was.leader)
   const isOutside = was !== undefined && !was.isr.includes(leader) && !isHandedOver
-  const from = !isOutside ? "" : was.elr?.includes(leader) ? " from the ELR" : " from outside the ISR"
+  let from = ""
+  if (isOutside) from = was.elr?.includes(leader) ? " from the ELR" : " from outside the ISR"
   const who = `broker ${leader}`
   if (was !== undefined && leaderEpoch <= was.leaderEpoch)
     return [{ who, does: `is stored as the leader, with epoch ${leaderEpoch}` }]

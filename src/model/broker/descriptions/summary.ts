@@ -41,12 +41,16 @@ function storedColumns(metadata: StoredMetadata, partition: PartitionName): Summ
   }
 }
 
+const statusLabels = { up: "", crashed: "down", absent: "absent", removed: "removed" }
+
 function brokerText(state: DataPlane, id: BrokerId, partition: PartitionName | undefined, stored?: Stored): string {
   const { status = "absent" } = state.brokers[id] ?? {}
-  const process = status === "up" ? "" : status === "crashed" ? "down" : status
+  const process = statusLabels[status]
   const replica = state.replicas[replicaName(id, partition ?? "")]
   if (!replica) return process
-  const role = replica.leadership !== null ? "leads" : replica.isOffline ? "offline" : process
+  let role = process
+  if (replica.leadership !== null) role = "leads"
+  else if (replica.isOffline) role = "offline"
   const isActive = status === "up" && replica.inUse
   const parts = [role, isActive ? staleness(replica, stored) : "", recordsText(replica.log) || (role ? "" : "empty")]
   return parts.filter((part) => part !== "").join(" ")

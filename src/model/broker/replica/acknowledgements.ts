@@ -35,7 +35,7 @@ export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: Bro
     const result = applyRule(replacedRules, "acknowledge", input, (given) => decideResponse(behaviour, given))
     if (result === "wait") waiting.push(produce)
     else answer(draft, broker, partition, produce, result === "reject" ? "NOT_ENOUGH_REPLICAS_AFTER_APPEND" : null)
-    if (result === "acknowledge" && !kafka.isOpen)
+    if (result === "acknowledge" && !kafka.isServed)
       recordAcknowledgement(draft, partition, replica, produce, known.minInsyncReplicas)
   }
   if (waiting.length < leadership.waiting.length) leadership.waiting = waiting

@@ -41,7 +41,7 @@ export function appendAsLeader(
       const producer = stamp && { id: stamp.id, epoch: stamp.epoch, sequence: stamp.sequence + offsetDelta }
       append(replica, producer ? { epoch, value, offsetDelta, producer } : { epoch, value, offsetDelta })
     })
-    if (!kafka.isOpen) {
+    if (!kafka.isServed) {
       for (const one of new Set(values)) recordOrigin(draft, replica, one)
       recordRewrite(draft, broker, partition, replica)
     }

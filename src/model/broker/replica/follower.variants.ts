@@ -19,7 +19,7 @@ export function keepsFetcher(
 /** Before KIP-101 every new follower truncated to its high watermark. */
 export const alwaysTruncatesToHighWatermark = ({ truncation }: Behaviour): boolean => truncation === "highWatermark"
 
-/** A wrong model: followers never truncate. */
+/** A mutant: followers never truncate. */
 export const neverTruncates = ({ truncation }: Behaviour): boolean => truncation === "none"
 
 /** From KIP-101 until KIP-595 a follower asked where its last epoch ends, and truncated, before it fetched. */

@@ -2,6 +2,7 @@ import type { Entry, Replica } from "./state.ts"
 
 /* The index of an entry is its offset, so the offsets that compaction has freed keep a placeholder. Only a served cluster has any. */
 
+/** The value of a placeholder. It lies far below the negative values that stand for the records of transactions. */
 const noBatch = -(2 ** 30)
 
 /** One placeholder can stand at many offsets. */

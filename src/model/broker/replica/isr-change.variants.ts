@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { Behaviour, Kafka } from "../config.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../state.ts"
 
-/** A wrong model: one fetch is enough to join the ISR. */
+/** A mutant: one fetch is enough to join the ISR. */
 export const joinsAtAnyFetch = ({ isrExpansion }: Behaviour): boolean => isrExpansion === "anyFetch"
 
 /** Before KAFKA-7128 a follower could join the ISR before it had reached the start of the leader epoch. */

@@ -7,13 +7,13 @@ export const recordsEpochOnFirstAppend = ({ epochStart }: Behaviour): boolean =>
 export const forgetsPositions = ({ followerPositions }: Behaviour, epochBefore: number, epoch: number): boolean =>
   followerPositions === "forgotten" && epochBefore + 1 !== epoch
 
-/** A wrong model: the high watermark does not wait for a broker that a pending change adds to the ISR. */
+/** A mutant: the high watermark does not wait for a broker that a pending change adds to the ISR. */
 export const ignoresPendingMembers = ({ highWatermark }: Behaviour): boolean => highWatermark === "committedIsr"
 
-/** A wrong model: the high watermark follows the smallest log end downwards too. */
+/** A mutant: the high watermark follows the smallest log end downwards too. */
 export const letsHighWatermarkFall = ({ highWatermark }: Behaviour): boolean => highWatermark === "minimum"
 
-/** A wrong model: acks=all does not require min.insync.replicas. */
+/** A mutant: acks=all does not require min.insync.replicas. */
 export const ignoresMinInsyncReplicas = ({ minInsyncReplicasCheck }: Behaviour): boolean =>
   minInsyncReplicasCheck === "off"
 
@@ -25,7 +25,7 @@ export const advancesBelowMinIsr = (behaviour: Behaviour): boolean =>
 export const requiresMoreThanExist = ({ minInsyncReplicasLimit }: Behaviour): boolean =>
   minInsyncReplicasLimit === "asConfigured"
 
-/** A wrong model: the leader rejects a batch that it has already, instead of acknowledging it. */
+/** A mutant: the leader rejects a batch that it has already, instead of acknowledging it. */
 export const refusesDuplicates = ({ duplicateSequence }: Behaviour): boolean => duplicateSequence === "outOfOrder"
 
 /** A fix that no release has: a lower min.insync.replicas commits the records that have waited for a larger ISR (`hidden-records`). */

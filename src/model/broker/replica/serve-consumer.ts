@@ -102,7 +102,7 @@ export function leadingReplica(
   return requestError(replica, leaderEpoch) === null ? replica : null
 }
 
-/** A wrong model: consumers read above the high watermark. */
+/** A mutant: consumers read above the high watermark. */
 const readsUncommitted = ({ consumerReads }: Behaviour): boolean => consumerReads === "logEnd"
 
 /** Before KAFKA-14372 a leader could send a consumer to a follower outside the ISR. */

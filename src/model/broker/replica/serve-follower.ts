@@ -58,7 +58,7 @@ export function answerFetch(
 }
 
 /**
- * A fetch that was answered without an error or a divergence shows how far the follower's log goes. This may add the
+ * A fetch that was served without an error or a divergence shows how far the follower's log goes. This may add the
  * follower to the ISR and advance the high watermark (Partition.updateFollowerFetchState).
  */
 export function updateFollower(

@@ -3,7 +3,7 @@
  * No log of a search is long enough for that.
  */
 
-/** So many deleted entries are null, and earlier ones are holes. */
+/** This many deleted entries before the log start are null, and earlier ones are holes. It exceeds every log of a search. */
 const nullsMax = 256
 
 /** A log whose entries begin at an offset. */

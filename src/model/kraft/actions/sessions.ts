@@ -37,7 +37,7 @@ export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
   return [expireLostSession, expireSession]
 }
 
-/** Whether heartbeats of the life that is registered can arrive. */
+/** Whether heartbeats of the registered incarnation can arrive. */
 function isHeard(state: Visible<KraftCluster>, broker: BrokerId): boolean {
   if (!isUp(state, broker) || !carries(state.links, brokerProcess(broker), controllerProcess)) return false
   const epoch = newestVersion(state).metadata.brokers[broker]?.epoch

@@ -49,9 +49,9 @@ export function readMetadata(
     partitions: withValues(partitionsIn(metadata), Object.entries(deleted)),
   }
   const before = follower.position === null ? null : versionAt(draft.metadataLog, follower.position)
-  // An open cluster has too many topics to compare them all.
+  // A served cluster has too many topics to compare them all.
   const compared =
-    kafka.isOpen && before
+    kafka.isServed && before
       ? metadataDelta(before.metadata, metadata)
       : { topics: Object.keys(reader.minInsyncReplicas), partitions: kafka.partitions }
   const minIsrs = mapValues(topics, ({ minInsyncReplicas }) => minInsyncReplicas)

@@ -9,7 +9,7 @@ export const acceptsInactiveMembers = (rules: KraftBehaviour): boolean => rules.
 
 /**
  * In 3.5 and 3.6 (KAFKA-15221), a leader read the broker epoch of a follower later than its position. So the request could
- * name the follower's next life. Returns the request as if the leader had read the epochs only now.
+ * name the follower's next incarnation. Returns the request as if the leader had read the epochs only now.
  */
 export function withEpochsReadLate(
   rules: KraftBehaviour,

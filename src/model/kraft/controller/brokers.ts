@@ -35,8 +35,8 @@ export interface NewLife {
 }
 
 /**
- * A process of a broker registers. What its last process had is cleaned up first. If that one cannot say that it has stopped in
- * an orderly way, it may have lost records, and is no longer eligible (ClusterControlManager.registerBroker,
+ * A process of a broker registers. What its last process had is cleaned up first. If that one has not completed a
+ * controlled shutdown, it may have lost records, and is no longer eligible (ClusterControlManager.registerBroker,
  * ReplicationControlManager.handleBrokerShutdown).
  */
 export function registered(rules: Rules, metadata: Metadata, broker: BrokerId, life: NewLife): Metadata {

@@ -29,7 +29,7 @@ export interface Circumstances {
 export interface Change extends Partial<Pick<PartitionRegistration, "isr" | "replicas" | "adding" | "removing">> {
   /** `usual`: the leader stays if it can. `preferred`: the first replica, if it can. `unclean`: any replica, if nobody else can. */
   readonly election?: "usual" | "preferred" | "unclean"
-  /** Brokers that stopped without being able to say so, and may have lost records. */
+  /** Brokers that stopped without a controlled shutdown, and may have lost records. */
   readonly stoppedUncleanly?: readonly BrokerId[]
 }
 

@@ -64,12 +64,15 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
 }
 
 /** The metadata after a change of each partition for which `ask` returns one. */
-export const withChanges = (
+export function withChanges(
   rules: Rules,
   metadata: Metadata,
   ask: (partition: PartitionRegistration, name: PartitionName) => Asked | undefined,
-): Metadata =>
-  Object.entries(metadata.partitions).reduce((now, [partition, registration]) => {
+): Metadata {
+  let now = metadata
+  for (const [partition, registration] of Object.entries(metadata.partitions)) {
     const asked = ask(registration, partition)
-    return asked === undefined ? now : withChange(rules, now, partition, asked)
-  }, metadata)
+    if (asked !== undefined) now = withChange(rules, now, partition, asked)
+  }
+  return now
+}

@@ -71,7 +71,8 @@ export function withRepeatedChanges(before: Metadata, after: Metadata, broker: B
   if (before.staleElrs === undefined) return after
   const partitions = Object.entries(after.partitions).map(([partition, is]) => {
     const was = before.partitions[partition] ?? is
-    const entries = staleEntries(before, broker, partition) + Number([...was.isr, ...was.elr].includes(broker))
+    let entries = staleEntries(before, broker, partition)
+    if ([...was.isr, ...was.elr].includes(broker)) entries += 1
     if (was === is || entries < 2) return [partition, is]
     const raised = (epoch: "leaderEpoch" | "partitionEpoch"): number => was[epoch] + entries * (is[epoch] - was[epoch])
     return [partition, { ...is, leaderEpoch: raised("leaderEpoch"), partitionEpoch: raised("partitionEpoch") }]

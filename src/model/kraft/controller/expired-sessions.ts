@@ -6,10 +6,12 @@ import type { Rules } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** Brokers that the controller has not heard of for too long are fenced (ReplicationControlManager.maybeFenceOneStaleBroker). */
-export const withExpired = (rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata =>
-  fencesTogether(rules)
-    ? fencedTogether(rules, metadata, brokers)
-    : brokers.reduce((now, broker) => fenced(rules, now, broker), metadata)
+export function withExpired(rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata {
+  if (fencesTogether(rules)) return fencedTogether(rules, metadata, brokers)
+  let now = metadata
+  for (const broker of brokers) now = fenced(rules, now, broker)
+  return now
+}
 
 /** Before 3.0 (KAFKA-13173), the controller fenced all brokers without a session from the same state. */
 export const fencesTogether = (rules: Rules): boolean => rules.expiredSessions === "together"

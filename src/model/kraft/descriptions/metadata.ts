@@ -4,11 +4,12 @@ import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { connected } from "../../network/channels.ts"
 import { those } from "../../story-parts.ts"
+import { listsDeletedTopic } from "../controller/elr-index.ts"
+import { hasRemovedLastLeader } from "../controller/lock-outs.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
 import { isSameVersion } from "../quorum/voters.ts"
 import type { BrokerRegistration, KraftCluster, Metadata } from "../state.ts"
-import { lockOutReasons } from "./lock-outs.ts"
 
 /** Whether a new controller lacks the newest decision of the last one. */
 export function hasLostMetadata(before: KraftCluster, after: KraftCluster): boolean {
@@ -92,3 +93,17 @@ export function stuckBrokers(state: KraftCluster, where: Where): readonly string
     return isUp(state, id) && brokers[id]?.isFenced ? [...told, ...lockOutReasons(metadata, id)] : told
   })
 }
+
+/** Why the controller may throw at the requests of a broker that cannot join. */
+const lockOutReasons = (metadata: Metadata, broker: BrokerId): readonly string[] => [
+  ...those([
+    listsDeletedTopic(metadata, broker),
+    `The controller's index of eligible replicas still lists broker ${broker} for a deleted topic.`,
+  ]),
+  ...Object.entries(metadata.partitions)
+    .filter(([, partition]) => hasRemovedLastLeader(partition))
+    .map(
+      ([name, { lastLeader }]) =>
+        `Broker ${lastLeader} is the last known leader of ${name}, but is not one of its replicas.`,
+    ),
+]

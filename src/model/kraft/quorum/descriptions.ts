@@ -27,7 +27,7 @@ const changes: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
 
 const voter = "controller {voter}"
 
-/** What people, faults and controllers do. A deed is minor if the change of roles tells it better. */
+/** Describes the actions of the quorum. An entry is minor if the description of the role change says more. */
 const deeds: Deeds = {
   AddVoter: [voter, "is being added to the voters"],
   RemoveVoter: [voter, "is being removed from the voters"],

@@ -36,7 +36,8 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
     choices,
     guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state, voter),
     effect(draft, { voter }) {
-      ;(draft.quorum[voter] as Draft<Voter>).isSnapshotDeleted = true
+      const controller = draft.quorum[voter] as Draft<Voter>
+      controller.isSnapshotDeleted = true
     },
   })
 

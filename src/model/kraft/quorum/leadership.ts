@@ -103,7 +103,7 @@ const claimsWhenElected = ({ rules }: Kraft): boolean => rules.controllerClaim =
 /** Before 3.8 (KAFKA-16530), a leader that was being removed counted itself, so a minority of the new voters could commit. */
 const countsRemovedLeader = ({ rules }: Kraft): boolean => rules.removedLeader === "counted"
 
-/** Wrong: the next leader can lack records of older epochs, although a majority has them. */
+/** A mutant: the next leader can lack records of older epochs, although a majority has them. */
 const commitsOlderRecordsAlone = ({ rules }: Kraft): boolean => rules.olderRecords === "atOnce"
 
 /** A fix that no release has: a removed leader resigns even if the request for its removal has timed out. */

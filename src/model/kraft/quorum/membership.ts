@@ -80,5 +80,5 @@ function hasCaughtUp(state: Quorum, id: VoterId): boolean {
 /** Before 4.2 (KAFKA-19400), a new voter fetched nothing until its record was committed, which could need that fetch. */
 const answersNewVoterAtCommit = ({ rules }: Kraft): boolean => rules.addVoterAnswer === "atCommit"
 
-/** Wrong: after two changes, an old and a new majority need not have a controller in common. */
+/** A mutant: after two changes, an old and a new majority need not have a controller in common. */
 const overlapsChanges = ({ rules }: Kraft): boolean => rules.voterChange === "atOnce"

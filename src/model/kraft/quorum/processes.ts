@@ -71,7 +71,8 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     choices,
     guard: (state, { voter }) => !voterIn(state, voter).isUp && hasCommitted(state, voter),
     effect(draft, { voter }) {
-      ;(draft.quorum[voter] as Draft<Voter>).lacksSnapshot = true
+      const controller = draft.quorum[voter] as Draft<Voter>
+      controller.lacksSnapshot = true
     },
   })
 

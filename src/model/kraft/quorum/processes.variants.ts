@@ -22,7 +22,7 @@ export const flushesSnapshotLate = ({ rules }: Kraft): boolean => rules.snapshot
 /** Before 3.3 (KAFKA-14240), a controller started although it lacked both its first records and a snapshot of them. */
 export const startsWithoutSnapshot = ({ rules }: Kraft): boolean => rules.missingSnapshot === "starts"
 
-/** Wrong: the epoch, the vote and the leader are not on disk, so a controller can vote twice in an epoch. */
+/** A mutant: the epoch, the vote and the leader are not on disk, so a controller can vote twice in an epoch. */
 export const forgetsElections = ({ rules }: Kraft): boolean => rules.electionState === "forgotten"
 
 /** A controller that knows only the epoch of its last record. */

@@ -3,13 +3,13 @@ import { committedVersion } from "../metadata-log.ts"
 import { listedKey, ownKey } from "./directories.ts"
 import type { Quorum, Voter, VoterId } from "./voters.ts"
 
-/** Wrong: the first candidate that asks gets the vote, even if it lacks committed records. */
+/** A mutant: the first candidate that asks gets the vote, even if it lacks committed records. */
 export const votesForAnyLog = ({ rules }: Kraft): boolean => rules.votes === "forAnyLog"
 
-/** Wrong: a controller does not store its vote, so two candidates can win the same epoch. */
+/** A mutant: a controller does not store its vote, so two candidates can win the same epoch. */
 export const votesTwice = ({ rules }: Kraft): boolean => rules.votes === "twice"
 
-/** Wrong: a controller votes in an epoch that it has left, and in which it may have voted already. */
+/** A mutant: a controller votes in an epoch that it has left, and in which it may have voted already. */
 export const votesForAnyEpoch = ({ rules }: Kraft): boolean => rules.votes === "forAnyEpoch"
 
 /** Before 4.0 (KIP-996), a voter stood for election at once. */

@@ -55,7 +55,7 @@ export interface Voter {
   readonly log: readonly Version[]
 }
 
-/** What belongs to one reign or one candidacy, at its start. */
+/** The fields that are reset whenever a controller changes its role. */
 export const noAnswers = (): Pick<Voter, "hasFetched" | "isEarly" | "votes" | "refusals" | "ends" | "told"> => ({
   hasFetched: false,
   isEarly: false,
@@ -118,6 +118,6 @@ export const reach = (state: Pick<Quorum, "quorum" | "links">, one: VoterId, oth
 
 export const isSameVersion = (a: Version, b: Version): boolean => a.offset === b.offset && a.epoch === b.epoch
 
-/** Whether a log that ends here has all that one has which ends there, if the quorum does nothing wrong. */
+/** Raft's comparison of two logs by their last records: whether the first is at least as up to date as the second. */
 export const isAsGood = (one: Pick<Version, "epoch" | "offset">, other: Pick<Version, "epoch" | "offset">): boolean =>
   one.epoch === other.epoch ? one.offset >= other.offset : (one.epoch ?? 0) > (other.epoch ?? 0)

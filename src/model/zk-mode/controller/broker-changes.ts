@@ -104,5 +104,5 @@ const handlesChangesTogether = ({ behaviour }: ZkKafka): boolean => behaviour.br
 /** Before KIP-380 a controller compared only the ids of brokers, and missed a restart between two reads. */
 const overlooksRestarts = ({ behaviour }: ZkKafka): boolean => behaviour.bounceDetection === "off"
 
-/** Wrong: a broker that starts gets no metadata, so it cannot serve clients. */
+/** A mutant: a broker that starts gets no metadata, so it cannot serve clients. */
 const withholdsStartupMetadata = ({ behaviour }: ZkKafka): boolean => behaviour.startupMetadata === "none"

@@ -20,7 +20,8 @@ import { isTracked } from "./untracked-replicas.ts"
  */
 export function continueReassignments(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): boolean {
   const partitions = Object.keys(draft.controllers[me]?.reassignments ?? {}).sort()
-  return partitions.some((partition) => runStep(kafka, draft, me, partition))
+  for (const partition of partitions) if (runStep(kafka, draft, me, partition)) return true
+  return false
 }
 
 /**

@@ -112,7 +112,7 @@ export type ControllerTask =
   /** Reads the state of a partition after the write of a new ISR was rejected for its version. */
   | { readonly kind: "comparing"; readonly asked: AlterPartitionRequest }
 
-/** What a broker keeps while it believes to be the controller. */
+/** What a broker keeps while it believes that it is the controller. */
 export interface Controller {
   readonly epoch: number
   /** The version of `/controller_epoch` after its election. Every write checks it. */

@@ -104,7 +104,7 @@ const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker:
 const overridesReassignment = (behaviour: ZkBehaviour, isReleased: boolean): boolean =>
   deletesInReassignment(behaviour) || (isReleased && behaviour.deletionInReassignment === "starts")
 
-/** A wrong model: a deletion does not wait for dead brokers. */
+/** A mutant: a deletion does not wait for dead brokers. */
 const skipsDeadBrokers = ({ topicDeletion }: ZkBehaviour): boolean => topicDeletion === "liveReplicas"
 
 /** Older controllers never finished the deletion of a partition that had never had a leader. */

@@ -157,10 +157,10 @@ function withoutAbandoned(
   return { ...stored, isr, leader: isr.find((broker) => broker === stored.leader) ?? null }
 }
 
-/** Wrong: two leaders can have the same epoch. */
+/** A mutant: two leaders can have the same epoch. */
 const keepsLeaderEpoch = ({ behaviour }: ZkKafka): boolean => behaviour.electionEpoch === "kept"
 
-/** Wrong: a dead leader that no replica can replace stays the leader. */
+/** A mutant: a dead leader that no replica can replace stays the leader. */
 const keepsDeadLeader = ({ behaviour }: ZkKafka): boolean => behaviour.offlineLeader === "kept"
 
 /** The last member left the ISR too: always before KAFKA-1028, and with unclean elections before 1.1 (KAFKA-5083). */

@@ -92,7 +92,7 @@ function ignored(before: ClusterState, after: ClusterState, { choice }: Step, is
     : []
 }
 
-/** What a broker may hold against a request. */
+/** Why a broker has ignored a request, as a clause. Empty if no reason is known. */
 function excuse(
   state: ClusterState,
   message: Extract<ControlMessage, { kind: "LeaderAndIsr" | "StopReplica" }>,

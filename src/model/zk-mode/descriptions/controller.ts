@@ -35,7 +35,7 @@ export const controllerNews = (before: ClusterState, after: ClusterState, { acti
   }),
 ]
 
-/** That a session is lost says already that its registration is gone. */
+/** The changes of broker registrations and of /controller. A session expiry implies the lost registration, so that is omitted. */
 function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean): readonly Happening[] {
   const old = metadataInZooKeeper(before)
   const now = metadataInZooKeeper(after)

@@ -58,5 +58,5 @@ function isAccepted({ stopReplicaEpoch }: ZkBehaviour, replica: Draft<Replica>, 
 /** Before 2.4 (KAFKA-9198), produce requests that waited at a deleted leader timed out. */
 const leavesProducersWaiting = ({ behaviour }: ZkKafka): boolean => behaviour.waitingAtStoppedReplica === "unanswered"
 
-/** Wrong: the log of a deleted replica stays on disk. */
+/** A mutant: the log of a deleted replica stays on disk. */
 const keepsLog = ({ behaviour }: ZkKafka): boolean => behaviour.stopReplica === "keepsLog"

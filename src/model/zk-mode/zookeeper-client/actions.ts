@@ -65,7 +65,9 @@ export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Acti
     cites: ["zookeeper.connection-loss"],
     choices: brokers.map((broker) => ({ broker })),
     guard: (state, { broker }) => mustDisconnect(state, brokerProcess(broker)),
-    effect: (draft, { broker }) => void disconnect(draft, brokerProcess(broker)),
+    effect(draft, { broker }) {
+      disconnect(draft, brokerProcess(broker))
+    },
   })
 
   const handleZooKeeper = action<ClusterState, { broker: BrokerId }>("HandleZooKeeper", {

@@ -32,7 +32,7 @@ export function loseData(
       isInKnownIsr(kafka, draft, broker, partition, isRegistered)
     // If retention has deleted the last record, only an upper bound of its epoch is known.
     const lastEpoch = replica.log.at(-1)?.epoch ?? replica.epochs.at(-1)?.epoch ?? stored?.leaderEpoch ?? -1
-    const values = kafka.behaviour.producer === "retries" && !kafka.isOpen && replica.log.map((entry) => entry?.value)
+    const values = kafka.behaviour.producer === "retries" && !kafka.isServed && replica.log.map((entry) => entry?.value)
     const after = damage(replica)
     if (values) recordLost(draft, values.slice(after ? logEnd(after) : 0))
     draft.replicas[name] = after

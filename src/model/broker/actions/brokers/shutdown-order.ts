@@ -35,7 +35,7 @@ export function withShutdownOrder<S extends DataPlane>(
   )
 }
 
-/** Whether all other brokers run and accept requests. Brokers that are gone for good are nobody's concern. */
+/** Whether all other brokers run and accept requests. Spare and removed brokers do not count. */
 const areReady = (state: Visible<DataPlane>, { brokers }: Kafka, stopping: BrokerId): boolean =>
   brokers.every((broker) => {
     const { status = "absent", shutdown = null } = state.brokers[broker] ?? {}

@@ -13,7 +13,7 @@ import { type BrokerAndClient, brokersAndClients } from "../participants.ts"
 type Message<K extends ClientMessage["kind"]> = Extract<ClientMessage, { kind: K }>
 
 /**
- * The action in which a broker handles one kind of request. `answer` returns the response, or null if none is sent now.
+ * The action in which a broker handles one kind of request. `respond` returns the response, or null if none is sent now.
  */
 export const handleRequest = <K extends ClientMessage["kind"]>(
   kafka: Kafka,

@@ -25,7 +25,9 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
       const controller = idleController(state, broker)
       return controller !== null && typeof electionOutcome(kafka, controller, partition, type) !== "string"
     },
-    effect: (draft: Draft<ClusterState>, choice: BrokerAndPartition) => void elect(kafka, draft, choice, type),
+    effect(draft: Draft<ClusterState>, choice: BrokerAndPartition): void {
+      elect(kafka, draft, choice, type)
+    },
   })
   const preferred = election("preferred")
   const requested = [

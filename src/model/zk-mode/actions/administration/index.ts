@@ -9,7 +9,7 @@ import { createMissingTopic } from "./topic-creation.ts"
 import { allowUncleanElection } from "./topic-settings.ts"
 import { topicActions } from "./topics.ts"
 
-/** What administrators request. Only a broker that believes to be the controller serves them. */
+/** What administrators request. Only a broker that believes that it is the controller serves them. */
 export const administrationActions = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] => [
   ...topicActions(kafka, ensemble),
   ...electionActions(kafka),

@@ -8,7 +8,7 @@ import type { Controller } from "../../controller/state.ts"
 import type { ClusterState } from "../../state.ts"
 import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
 
-/** The controller of a broker, if that broker believes to be the controller and can send requests to ZooKeeper. */
+/** The controller of a broker, if that broker believes that it is the controller and can send requests to ZooKeeper. */
 export const servingController = (state: Visible<ClusterState>, broker: BrokerId) =>
   isUp(state, broker) && canRequest(state, brokerProcess(broker)) ? state.controllers[broker] : null
 

@@ -53,7 +53,7 @@ const newTopics = ({ brokers, userTopics: topics }: ZkKafka): readonly NewTopic[
     topics.flatMap((topic) => brokers.map((_, startIndex) => ({ broker, topic, startIndex }))),
   )
 
-/** Whether a broker believes to be the controller, and can create a topic of that name. */
+/** Whether a broker believes that it is the controller, and can create a topic of that name. */
 function canCreate(kafka: ZkKafka, state: Visible<ClusterState>, { broker, topic, startIndex }: NewTopic): boolean {
   const controller = servingController(state, broker)
   if (!controller || isNameTaken(controller, topic)) return false

@@ -140,5 +140,5 @@ const waitsForZooKeeper = ({ behaviour }: ZkKafka, state: Visible<ClusterState>,
   (state.brokers[broker]?.shutdown?.attempts ?? 0) > 0 &&
   !canRequest(state, brokerProcess(broker))
 
-/** Wrong: a broker stops while it still leads. */
+/** A mutant: a broker stops while it still leads. */
 const skipsRequest = ({ behaviour }: ZkKafka): boolean => behaviour.shutdownRequest === "skipped"

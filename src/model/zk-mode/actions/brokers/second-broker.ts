@@ -42,8 +42,8 @@ function registerTwice({ behaviour }: ZkKafka, ensemble: Ensemble, draft: Draft<
   if (takesOverId(behaviour)) writeThroughLeader(draft, ensemble, null, create)
 }
 
-/** A wrong model: the second process registers in place of the first. */
+/** A mutant: the second process registers in place of the first. */
 const takesOverId = ({ brokerRegistration }: ZkBehaviour): boolean => brokerRegistration === "overwrite"
 
-/** With KAFKA-1971, and in the wrong model, the second process deletes the registration of the first. */
+/** With KAFKA-1971, and in the mutant, the second process deletes the registration of the first. */
 const deletesRegistration = ({ brokerRegistration }: ZkBehaviour): boolean => brokerRegistration !== "exclusive"

@@ -1,4 +1,5 @@
 import type { Draft } from "immer"
+import type { Happening, Step, Story } from "../../engine/index.ts"
 import { type Action, action, type Components, type Model } from "../../engine/model.ts"
 import { processText } from "./descriptions.ts"
 import type { Networked } from "./faults.ts"

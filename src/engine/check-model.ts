@@ -75,7 +75,7 @@ function checkAction<S>(action: Action<S>): void {
   checked.add(action)
 }
 
-/** That a definition has a name and the functions that it needs, and no key that only a slip of the hand explains. */
+/** Checks that a definition has a name, its required functions, and no misspelt key. */
 function checkDefinition(at: string, definition: object, keys: readonly string[], functions: readonly string[]): void {
   const given = definition as Definition
   for (const key of Object.keys(given)) {

@@ -46,8 +46,12 @@ export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "in
     const component = part === "" ? key : `${key}.${part}`
     const id = idOf(value)
     if (id === 0) throw notData(name, value, component)
-    const slot = slotOf.get(part) ?? slots.push(component) - 1
-    slotOf.set(part, slot)
+    let slot = slotOf.get(part)
+    if (slot === undefined) {
+      slot = slots.length
+      slots.push(component)
+      slotOf.set(part, slot)
+    }
     return { slot, id }
   }
 

@@ -37,8 +37,10 @@ export function runSchedule<T>(system: Scheduled<T>, stepsMax: number): FairRun<
     if (idle >= possible.length) return { steps, end: "settled" }
     const step = longestAgo(possible, timeOf)
     takenAt.set(system.keyOf(step), now)
-    idle = system.take(step) ? 0 : idle + 1
-    if (idle === 0) steps.push(step)
+    if (system.take(step)) {
+      steps.push(step)
+      idle = 0
+    } else idle += 1
   }
   return { steps, end: "stepsMax" }
 }
@@ -51,7 +53,10 @@ function longestAgo<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
     const one = enabled[index] as T
     const at = takenAt(one)
     if (at === 0) return one
-    if (at < oldestAt) [oldest, oldestAt] = [one, at]
+    if (at < oldestAt) {
+      oldest = one
+      oldestAt = at
+    }
   }
   return oldest
 }

@@ -56,8 +56,8 @@ export function runFairly<S extends object>(
 }
 
 /**
- * The enabled steps, or only the first of them where these hold one that was never taken, which is the next one whatever
- * comes after it, and are more than the idle steps. Most steps of a large system that starts are new.
+ * Lists the enabled steps, but stops once it has more than `idle` of them and one that never ran. The schedule takes that step
+ * next anyway, so the remaining guards need not run.
  */
 function enabledUntilNew<S>(
   actions: readonly Action<S>[],

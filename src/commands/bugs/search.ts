@@ -58,6 +58,9 @@ const phrasesOf = (symptoms: string): readonly (readonly string[])[] =>
     ...symptoms.split(/\n|[,:.] /).filter((clause) => wordsOf(clause).length > 3),
   ].map(termsOf)
 
+/** Score factors. Users paste symptoms, details mention unrelated things, and the words of a pair also score on their own. */
+const boosts = { symptoms: 1.5, details: 0.7, wordPair: 0.5, unreleased: 0.5 } as const
+
 /** A result must reach this share of the best score. */
 const scoreShareMin = 0.25
 
@@ -98,10 +101,10 @@ export function search(defects: readonly Defect[], query: string): readonly Defe
   const results = index
     .search(query, {
       tokenize: (text) => [...new Set(termsOf(text))],
-      boost: { symptoms: 1.5, more: 0.7 },
-      boostTerm: (term) => (term.includes(" ") ? 0.5 : 1),
+      boost: { symptoms: boosts.symptoms, more: boosts.details },
+      boostTerm: (term) => (term.includes(" ") ? boosts.wordPair : 1),
       // Few people hit a bug that no release has.
-      boostDocument: (id: number) => (defects[id]?.releases === "none" ? 0.5 : 1),
+      boostDocument: (id: number) => (defects[id]?.releases === "none" ? boosts.unreleased : 1),
     })
     .filter(({ id, queryTerms }) => fits(id, queryTerms))
   return results

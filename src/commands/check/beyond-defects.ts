@@ -9,7 +9,7 @@ import type { Outcome, Running } from "./outcome.ts"
 import { violationsOf } from "./outcome.ts"
 import { runEngine } from "./run-engine.ts"
 
-/** To learn whose fault a violation is, it need not be short. */
+/** Skips shrinking, because a long trace is enough to attribute a violation to a known bug. */
 const hasty = { extraRuns: 0, shrinkStatesMax: 0, certifyStatesMax: 0 } as const
 
 /** Runs one engine. Each time it hits a known bug, it fixes that one and begins again. */

@@ -19,14 +19,14 @@ export function neverReached(
   throw new QuorateError("UNKNOWN_PROPERTY", `--goal: expected a goal of ${system.name}, found ${name}${meant}`)
 }
 
-/** What a search for a goal came to. */
+/** The verdict of a search for a goal. */
 export function goalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
   if (verdict === "violated") return "reached"
   return isStopped || verdict === "undecided" ? "undecided" : "unreached"
 }
 
 /**
- * The need of a goal can be met although no run reaches it. A search that has visited every state has proved that the scenario
+ * The precondition of a goal can hold although no run reaches it. A search that has visited every state has proved that the scenario
  * rules such a goal out, so its verdict stands. A goal that the scenario names must still be reached.
  */
 export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report {
@@ -41,7 +41,7 @@ export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report
     : report
 }
 
-/** Such a loss needs few steps, so a short search finds it or is in vain. */
+/** An allowed outcome, such as a lost acks=1 record, takes few steps, so a short search is enough. */
 const statesMax = 20_000
 
 /**

@@ -73,7 +73,8 @@ function strategyFor({ model }: Scenario, { strategy }: RunSettings, request: Ch
   if (odd && request.run.strategy === "mixed")
     throw new QuorateError("USAGE", `--${odd} needs all runs to use the same cluster; leave out --strategy mixed`)
   const fits = !odd && !isNone(request.properties) && model.actions.some(({ spends }) => spends !== undefined)
-  return strategy === undefined || (strategy === "mixed" && odd) ? (fits ? "mixed" : "swarm") : strategy
+  if (strategy === undefined) return fits ? "mixed" : "swarm"
+  return strategy === "mixed" && odd ? "swarm" : strategy
 }
 
 const searchOptions = ["symmetry", "all", "verify"] as const satisfies readonly (keyof SearchRequest)[]

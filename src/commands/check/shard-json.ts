@@ -48,7 +48,7 @@ export const shardSchema = z.object({
   version: z.string(),
   /** The check as it was written, so that `merge` needs no other file. */
   source: z.object({ file: z.string(), text: z.string(), set: names, run: settings, module: z.string().optional() }),
-  /** What it came to. This is the same in all shards. */
+  /** The resolved settings, which are the same in all shards. */
   check: settings.extend({
     model: z.string(),
     property: names.nullable(),

@@ -19,7 +19,7 @@ export interface Breach<S> {
 }
 
 /**
- * Replays a breach with the model's own code, without anything that was memoized, and checks it again. So only real
+ * Replays a violation with the model's own code, without anything that was memoized, and checks it again. So only real
  * violations are reported. Fails with BAD_MODEL where the replay does not violate the property.
  */
 export function confirm<S extends object>(model: Model<S>, breach: Breach<S>): Violation {

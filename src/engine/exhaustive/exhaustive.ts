@@ -135,9 +135,10 @@ function lead<S extends object>(
     .slice(0, all ? undefined : 1)
     .map((breach) => confirm(model, breach))
     // Healing runs ahead of the search, through states that it has not checked yet.
-    .map(
-      (one) => (!all && one.healing && firstUnsafe(model, newJudge(properties), [...one.steps, ...one.healing])) || one,
-    )
+    .map((one) => {
+      if (all || one.healing === undefined) return one
+      return firstUnsafe(model, newJudge(properties), [...one.steps, ...one.healing]) ?? one
+    })
   command(thread, board, "stop")
   const more = {
     ...options,
@@ -186,11 +187,12 @@ function reportOf<S extends object>(
   const goals = searched.findings
     .map((finding) => propertyOf(rowModel, finding))
     .filter(({ kind }) => kind === "sometimes")
+  const livenessVerdict = isHealingJudged ? clean : "undecided"
   const outcome: Outcome = {
     clean,
     violations,
     reached: new Map(goals.map(({ name }) => [name, 1])),
-    healing: !healing ? "not-judged" : isHealingJudged ? clean : "undecided",
+    healing: healing ? livenessVerdict : "not-judged",
     wentOn: all && searched.expanded === distinct,
   }
   const [violation] = violations

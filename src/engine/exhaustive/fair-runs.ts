@@ -22,10 +22,10 @@ export interface FairRun {
 
 /**
  * A run is fair if it takes every step that is enabled again and again. It ends in a state where nothing is left to do,
- * or it stays in a strongly connected part of the graph forever. It can stay there if each step that is enabled in the
- * part can also be taken within the part.
+ * or it stays in a strongly connected component (SCC) forever. It can stay there if each step that is enabled in the
+ * SCC can also be taken within it.
  *
- * Some steps may only lead out of a part. A fair run that stays must then avoid the states where they are enabled, so
+ * Some steps may only lead out of an SCC. A fair run that stays must then avoid the states where they are enabled, so
  * we remove these states and search the rest again. This is the emptiness check for Streett automata (after Emerson and
  * Lei, 1987).
  *
@@ -87,7 +87,7 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
   const membersOf = (part: number): number[] => [...partOf.keys()].filter((state) => partOf[state] === part)
 
   /**
-   * A loop through the part that takes every step which is enabled in it, and passes a state that violates the property.
+   * A loop through a fair core that takes every step which is enabled in it, and passes a state that violates the property.
    */
   function loopIn(core: readonly number[], start: number, bit: Mask): readonly Edge[] {
     const inside = new Set(core)
@@ -118,7 +118,7 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
   return { brokenFrom, runFrom }
 }
 
-/** The subsets of a strongly connected part in which a fair run can stay forever and visit all states. */
+/** The subsets of an SCC in which a fair run can stay forever and visit all states. */
 function fairCores(
   states: readonly number[],
   edgesOf: (state: number) => readonly Edge[],

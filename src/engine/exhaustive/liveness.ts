@@ -24,8 +24,8 @@ export interface LivenessCheck<S> {
   /** Checks every fair run from the states before the number `end`. */
   judgeAll(end: number): void
   /**
-   * After `tryOneRunFromEach` found a breach: checks every fair run from states on earlier levels, to find out whether
-   * a shorter breach exists. This stays unknown where memory ran out, since the rows of those states are gone.
+   * After `tryOneRunFromEach` found a violation: checks every fair run from states on earlier levels, to find out whether
+   * a shorter one exists. This stays unknown where memory ran out, since the rows of those states are gone.
    */
   certify(): void
   readonly found: readonly Breach<S>[]

@@ -1,15 +1,15 @@
 import { newIntList } from "../memo/int-list.ts"
 import type { Edge } from "./fair-graph.ts"
 
-/** Finds the strongly connected parts of a graph. A part is found after all parts that can be reached from it. */
+/** Finds the strongly connected components (SCCs) of a graph. Each is found after all components that can be reached from it. */
 export interface StrongParts {
-  /** Finds the parts that can be reached from a state. Returns false where `mayGoOn` stopped it. */
+  /** Finds the components that can be reached from a state. Returns false where `mayGoOn` stopped it. */
   visit(root: number): boolean
 }
 
 /**
- * Tarjan's algorithm (1972) without recursion. `edges` is called once for each state. `onPart` gets the states of a
- * part and their edges.
+ * Tarjan's algorithm (1972) without recursion. `edges` is called once for each state. `onComponent` gets the states of a
+ * component and their edges.
  */
 export function newStrongParts(
   edges: (index: number) => readonly Edge[],
@@ -73,5 +73,5 @@ export function newStrongParts(
   return { visit }
 }
 
-/** Marks a state whose part is complete. */
+/** Marks a state whose component is complete. */
 const closed = 2 ** 31 - 1

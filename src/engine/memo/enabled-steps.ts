@@ -38,7 +38,10 @@ export function newRowEnabledSteps<S extends object>(
       .map((step) => steps.numberOf(step))
     if (numbers.length === 0) return 0
     const text = numbers.join()
-    const answer = answers.get(text) ?? lists.push(numbers) - 1
+    const known = answers.get(text)
+    if (known !== undefined) return known
+    const answer = lists.length
+    lists.push(numbers)
     answers.set(text, answer)
     return answer
   }

@@ -8,7 +8,9 @@ export interface PairMap {
   bytes(): number
 }
 
+/** The table doubles at this load factor, because linear probing slows down as it fills. */
 const fullAt = 0.6
+/** An entry holds both keys and the value. */
 const words = 3
 
 export function newPairMap(): PairMap {

@@ -69,7 +69,8 @@ export class StageMemo {
     const { read } = this.#recorder
     for (const slot of read) onRead(slot)
     if (this.#trees.size > nodesMax) this.#clear()
-    this.#trees.insert(query, read, (slot) => row[slot] ?? 0, this.#answers.push(answer) - 1)
+    this.#answers.push(answer)
+    this.#trees.insert(query, read, (slot) => row[slot] ?? 0, this.#answers.length - 1)
     for (const place of answer.listed) this.#listers.set(place, (this.#listers.get(place) ?? new Set()).add(query))
     return answer
   }

@@ -23,7 +23,10 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
     numberOf(step) {
       const { action, choice, definition } = step
       const key = typeof definition.choices === "function" ? `${action} ${dataText(choice)}` : step
-      const number = known.get(key) ?? list.push(step) - 1
+      const existing = known.get(key)
+      if (existing !== undefined) return existing
+      const number = list.length
+      list.push(step)
       known.set(key, number)
       return number
     },

@@ -99,8 +99,10 @@ export function newTransitions<S extends object>(
   function answerFor(query: number, transitions: readonly Found[]): number {
     if (transitions.length === 0) return 0
     let key = hashOf(query, transitions)
-    for (let known = answers.get(key); known !== undefined; known = answers.get(++key))
+    for (let known = answers.get(key); known !== undefined; known = answers.get(key)) {
       if (queryOf.all[known] === query && standsFor(known, transitions)) return known
+      key += 1
+    }
     const number = queryOf.length
     queryOf.add(query)
     for (const { step, writes } of transitions) {
@@ -119,8 +121,9 @@ export function newTransitions<S extends object>(
     if (firstTransition.all[number + 1] !== transition + transitions.length) return false
     for (const { step, writes } of transitions) {
       const begin = from.all[transition] as number
-      if (stepNumbers.all[transition] !== step || from.all[++transition] !== begin + writes.length) return false
+      if (stepNumbers.all[transition] !== step || from.all[transition + 1] !== begin + writes.length) return false
       for (let at = 0; at < writes.length; at += 1) if (written.all[begin + at] !== writes[at]) return false
+      transition += 1
     }
     return true
   }

@@ -19,7 +19,8 @@ export class ValueList {
 
   /** Adds a value that `find` does not know, and returns its number. */
   add(value: unknown, hash: Hash): number {
-    const number = this.list.push(value) - 1
+    const number = this.list.length
+    this.list.push(value)
     if (isObject(value)) {
       let key = hash.low
       while (this.#objects.has(key)) key += 1

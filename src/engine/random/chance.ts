@@ -1,7 +1,7 @@
 import { bitsOf, drawSalt } from "./by-name.ts"
 import type { RandomSource } from "./picker.ts"
 
-/** An item whose `hash` decides its luck. So one more item in a list changes nothing for the others. */
+/** An item whose random draws derive from its `hash`. So one more item in a list changes nothing for the others. */
 interface Hashed {
   readonly hash: number
 }

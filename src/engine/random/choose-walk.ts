@@ -77,7 +77,7 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
         if (evaluations - evaluationsBefore > checkpoint.evaluationsMax * steps) return otherwise()
         steps = 0
         evaluationsBefore = evaluations
-        checks = checks + 1
+        checks += 1
         return rowModel.weight() > weightMax ? overRows(patient, otherwise) : undefined
       },
     }
@@ -96,7 +96,8 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
         steps += more
         if (steps < repeating.steps) return undefined
         const isRepeating = (values.count() - valuesBefore) / steps <= repeating.newValuesMax / repeating.steps
-        ;[steps, valuesBefore] = [0, values.count()]
+        steps = 0
+        valuesBefore = values.count()
         if (!isRepeating && !values.isFull()) return undefined
         walk.watchValues(null)
         return values.isFull() ? forGood : overRows(patient, () => forGood)

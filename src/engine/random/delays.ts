@@ -9,10 +9,29 @@ interface Hold {
   readonly value?: unknown
 }
 
+/** A few holds at a time leave the rest of the protocol running. */
 const holdsMax = 3
 
+/** One value of each list is picked at random, so that some runs have no delays and others many. */
+const ranges = {
+  holdByDepth: [0, 0, 0, 0, 0.5, 0.8],
+  stepsBeforeHold: [3, 6, 12],
+  heldActionShare: [0, 0.1, 0.2, 0.3],
+  interruptedActionShare: [0, 0.05, 0.15, 0.3],
+}
+
+const probabilities = {
+  /** For each step of a selected action. Below 1, so that its later steps get a turn too. */
+  hold: 0.4,
+  interrupt: 0.5,
+  /** The scope of a hold: a slow message type, a slow process, or everything with one field value. */
+  wholeAction: 0.35,
+  firstKey: 0.6,
+  anyAction: 0.15,
+} as const
+
 /**
- * Where a run of events departs from the calm order: the steps that it holds back, and those after which the next event comes at
+ * Where a run of events departs from the default order: the steps that it holds back, and those after which the next event comes at
  * once. A run draws these places in one of two ways. By action, a rare step gets as much attention as a frequent one. By depth,
  * a chain of the same few messages is cut at any link.
  */
@@ -27,13 +46,13 @@ export class Delays {
 
   constructor(actions: readonly NamedAction[], chance: Chance) {
     this.#chance = chance
-    this.#byDepth = chance.pick([0, 0, 0, 0, 0.5, 0.8])
+    this.#byDepth = chance.pick(ranges.holdByDepth)
     const some = (shares: readonly number[]): Set<number> => {
       const share = this.#byDepth > 0 ? 0 : chance.pick(shares)
       return new Set(chance.some(actions, share).map(({ number }) => number))
     }
-    this.#mayBeHeld = some([0, 0.1, 0.2, 0.3])
-    this.#mayBeInterrupted = some([0, 0.05, 0.15, 0.3])
+    this.#mayBeHeld = some(ranges.heldActionShare)
+    this.#mayBeInterrupted = some(ranges.interruptedActionShare)
   }
 
   isHeld(step: Step): boolean {
@@ -50,12 +69,13 @@ export class Delays {
   afterEvent(): void {
     const chance = this.#chance
     const isDue = chance.happens(this.#byDepth / (1 + this.#holds.length))
-    this.#stepsToHold = isDue ? chance.below(chance.pick([3, 6, 12])) : -1
+    this.#stepsToHold = isDue ? chance.below(chance.pick(ranges.stepsBeforeHold)) : -1
   }
 
   /** Decides whether a step that is about to happen is held from now on, with others like it. So every hold has an effect. */
   holds(action: number, step: Step): boolean {
-    const isDue = this.#stepsToHold-- === 0 || (this.#mayBeHeld.has(action) && this.#chance.happens(0.4))
+    const isDue = this.#stepsToHold === 0 || (this.#mayBeHeld.has(action) && this.#chance.happens(probabilities.hold))
+    this.#stepsToHold -= 1
     if (!isDue || this.#holds.length >= holdsMax) return false
     this.#holds.push(drawHold(step, this.#chance))
     return true
@@ -63,7 +83,7 @@ export class Delays {
 
   /** Decides whether the next event comes right after a step of this action. */
   interrupts(action: number): boolean {
-    return this.#mayBeInterrupted.has(action) && this.#chance.happens(0.5)
+    return this.#mayBeInterrupted.has(action) && this.#chance.happens(probabilities.interrupt)
   }
 
   releaseOne(): undefined {
@@ -86,7 +106,7 @@ const fieldsOf = ({ choice }: Step): Readonly<Record<string, unknown>> =>
 function drawHold(step: Step, chance: Chance): Hold {
   const fields = fieldsOf(step)
   const keys = Object.keys(fields).filter((key) => typeof fields[key] !== "object")
-  if (keys.length === 0 || chance.happens(0.35)) return { action: step.action, key: null }
-  const key = chance.happens(0.6) ? (keys[0] as string) : chance.pick(keys)
-  return { action: chance.happens(0.15) ? null : step.action, key, value: fields[key] }
+  if (keys.length === 0 || chance.happens(probabilities.wholeAction)) return { action: step.action, key: null }
+  const key = chance.happens(probabilities.firstKey) ? (keys[0] as string) : chance.pick(keys)
+  return { action: chance.happens(probabilities.anyAction) ? null : step.action, key, value: fields[key] }
 }

@@ -42,9 +42,20 @@ const weightMax = 6
 /** The weight of a kind of event with this budget. */
 export const weightOfBudget = (budget: number): number => Math.min(budget, weightMax)
 
+/** A run picks an exponent for the weights, and a number of kinds. Exponent 0 makes all kinds equal, and 5 selects the heaviest. */
+const ranges = {
+  usual: { exponents: [0, 0, 2.5, 2.5, 5], counts: [2, 3, 3, 4, 4, 5] },
+  few: { exponents: [0, 2.5, 5, 5], counts: [2, 2, 3, 4] },
+}
+const countsWithEqualWeights = [3, 4, 6, 8]
+
+/** Boosts for favoured kinds, and for those that are not enabled at the start. Both grow with the exponent, which would drown them. */
+const favouredBoosts = [1, 4, 4]
+const notReadyBoost = 1.5
+
 const casts = new WeakMap<object, Cast>()
 
-/** Sorts the actions of a model. The walk must be in the initial state. */
+/** Groups the actions of a model by their role. The walk must be in the initial state. */
 export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
   const known = casts.get(actions)
   if (known !== undefined) return known
@@ -83,14 +94,15 @@ export function drawKinds(
   { favoured = [] }: Focus,
   how?: "few",
 ): readonly EventKind[] {
-  const power = chance.pick(how === "few" ? [0, 2.5, 5, 5] : [0, 0, 2.5, 2.5, 5])
-  const favour = chance.pick([1, 4, 4]) * (1 + power)
+  const { exponents, counts } = ranges[how ?? "usual"]
+  const power = chance.pick(exponents)
+  const favour = chance.pick(favouredBoosts) * (1 + power)
   const order = chance.shuffled(
     kinds,
     ({ name, weight, isReady }) =>
-      weight ** power * (isReady ? 1 : 1.5 + power) * (favoured.includes(name) ? favour : 1),
+      weight ** power * (isReady ? 1 : notReadyBoost + power) * (favoured.includes(name) ? favour : 1),
   )
-  const count = chance.pick(power === 0 ? [3, 4, 6, 8] : how === "few" ? [2, 2, 3, 4] : [2, 3, 3, 4, 4, 5])
+  const count = chance.pick(power === 0 ? countsWithEqualWeights : counts)
   const last = order.filter(({ isReady }) => isReady)[count - 1]
   return last === undefined ? order : order.slice(0, order.indexOf(last) + 1)
 }

@@ -7,7 +7,7 @@ import type { Walk } from "./walk.ts"
 
 /**
  * A run as a few events: faults, requests, repairs and late messages. After each, the protocol runs until nothing moves. So
- * events meet a cluster that has done its work, and no steps are wasted. The run departs from this calm order in a few places:
+ * events meet a cluster that has done its work, and no steps are wasted. The run departs from this default order in a few places:
  * it holds back some steps, and some events come in the middle of the protocol.
  */
 export const events = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
@@ -21,6 +21,30 @@ interface Option {
 
 /** Rounds over all actions after one event. A protocol that needs more is in a loop that never repeats a state. */
 const roundsMax = 40
+
+/** Each run picks one value of each list, because different bugs need different timing. */
+const ranges = {
+  eventCount: [2, 3, 4, 6, 8, 10, 12, 16],
+  /** Fewer, because the given steps have spent some budgets already. */
+  eventCountAfterPrefix: [1, 2, 3, 4, 6, 8],
+  /** The probabilities that an action skips its turn, that the protocol gets no time to settle, and that a request precedes an event. */
+  skipTurn: [0, 0.3, 0.6],
+  skipSettling: [0, 0.15, 0.4],
+  request: [0, 0, 0.3, 0.6],
+}
+
+/** Decisions that are not a fair coin. The methods that make them say why. */
+const probabilities = {
+  endUnsettled: 0.3,
+  endUnrepaired: 0.4,
+  wholeOpening: 0.4,
+  requestInPrefix: 0.3,
+  settleInPrefix: 0.3,
+  transientFault: 0.15,
+} as const
+
+/** Weights of the next event. The factors favour fault types that are seldom enabled, and those that have not happened yet. */
+const weights = { repair: 2, takeHeldStep: 2.5, releaseHold: 0.7, rareFactor: 2, repeatFactor: 0.5 } as const
 
 class EventRun<S extends object> {
   readonly #walk: Walk<S>
@@ -43,24 +67,21 @@ class EventRun<S extends object> {
     this.#repairs = cast.repairs
     this.#kinds = drawKinds(cast.kinds, chance, focus)
     this.#order = chance.shuffled(cast.protocol).map(({ number }) => number)
-    this.#skips = chance.pick([0, 0.3, 0.6])
+    this.#skips = chance.pick(ranges.skipTurn)
     this.#delays = new Delays(cast.protocol, chance)
   }
 
   *steps({ opening, prefix }: Focus): Steps {
     const chance = this.#chance
-    const hurries = chance.pick([0, 0.15, 0.4])
-    const load = chance.pick([0, 0, 0.3, 0.6])
+    const hurries = chance.pick(ranges.skipSettling)
+    const load = chance.pick(ranges.request)
     if (opening !== undefined) yield* this.#follow(opening)
     if (prefix !== undefined) yield* this.#followPrefix(prefix)
     // A start that is not at rest is like the time after an event.
     this.#delays.afterEvent()
     if (chance.happens(0.5)) yield* this.#settle()
-    for (
-      let left = chance.pick(opening || prefix?.length ? [1, 2, 3, 4, 6, 8] : [2, 3, 4, 6, 8, 10, 12, 16]);
-      left > 0;
-      left -= 1
-    ) {
+    const eventCount = chance.pick(opening || prefix?.length ? ranges.eventCountAfterPrefix : ranges.eventCount)
+    for (let left = eventCount; left > 0; left -= 1) {
       const request = this.#moves.load(load)
       if (request !== undefined) {
         yield request
@@ -79,11 +100,11 @@ class EventRun<S extends object> {
 
   /** Healing follows one fixed schedule. So most runs do a part of its work before, in an order of their own. */
   *#end(): Steps {
-    if (this.#chance.happens(0.3)) return
+    if (this.#chance.happens(probabilities.endUnsettled)) return
     this.#kinds = []
     this.#delays.end()
     yield* this.#settle()
-    if (this.#chance.happens(0.4)) return
+    if (this.#chance.happens(probabilities.endUnrepaired)) return
     for (let left = roundsMax; left > 0 && this.#moves.isPossible(this.#repairs); left -= 1) {
       yield this.#moves.stepOf(this.#repairs)
       if (this.#chance.happens(0.5)) yield* this.#settle()
@@ -95,7 +116,8 @@ class EventRun<S extends object> {
   *#follow(steps: readonly Step[]): Steps {
     const chance = this.#chance
     const departs = chance.pick([0, 1, 2]) / steps.length
-    for (const wanted of chance.happens(0.4) ? steps : steps.slice(0, chance.below(steps.length + 1))) {
+    const length = chance.happens(probabilities.wholeOpening) ? steps.length : chance.below(steps.length + 1)
+    for (const wanted of steps.slice(0, length)) {
       const event = chance.happens(departs) ? this.#drawOption()?.happen() : undefined
       if (event !== undefined) yield event
       const step = chance.happens(departs / 2) ? undefined : this.#moves.stepLike(wanted)
@@ -109,9 +131,9 @@ class EventRun<S extends object> {
     if (chance.happens(0.5)) return yield* this.#moves.follow(steps)
     const at = chance.below(steps.length + 1)
     yield* this.#moves.follow(steps.slice(0, at))
-    const event = this.#moves.load(0.3) ?? this.#drawOption()?.happen()
+    const event = this.#moves.load(probabilities.requestInPrefix) ?? this.#drawOption()?.happen()
     if (event !== undefined) yield event
-    if (chance.happens(0.3)) yield* this.#settle()
+    if (chance.happens(probabilities.settleInPrefix)) yield* this.#settle()
     yield* this.#moves.follow(steps.slice(at))
   }
 
@@ -124,20 +146,23 @@ class EventRun<S extends object> {
     const options: Option[] = this.#kinds
       .filter(({ actions }) => this.#moves.isPossible(actions))
       .map((kind) => ({
-        weight: Math.sqrt(kind.weight) * (kind.isReady ? 1 : 2) * (this.#used.has(kind) ? 0.5 : 1),
+        weight:
+          Math.sqrt(kind.weight) *
+          (kind.isReady ? 1 : weights.rareFactor) *
+          (this.#used.has(kind) ? weights.repeatFactor : 1),
         happen: () => {
           this.#used.add(kind)
           return this.#moves.stepAgainst(kind.actions, this.#chance.happens(0.5) ? this.#moves.pending() : [])
         },
       }))
     if (this.#moves.isPossible(this.#repairs))
-      options.push({ weight: 2, happen: () => this.#moves.stepOf(this.#repairs) })
+      options.push({ weight: weights.repair, happen: () => this.#moves.stepOf(this.#repairs) })
     const late = this.#heldSteps()
     if (late.length === 0) return options
     return [
       ...options,
-      { weight: 2.5, happen: () => this.#chance.pick(late) },
-      { weight: 0.7, happen: () => this.#delays.releaseOne() },
+      { weight: weights.takeHeldStep, happen: () => this.#chance.pick(late) },
+      { weight: weights.releaseHold, happen: () => this.#delays.releaseOne() },
     ]
   }
 
@@ -148,7 +173,8 @@ class EventRun<S extends object> {
       let hasWaited = false
       seen.add(this.#walk.low)
       for (const _ of this.#order) {
-        const action = this.#order[this.#turn++ % this.#order.length] as number
+        const action = this.#order[this.#turn % this.#order.length] as number
+        this.#turn += 1
         const step = this.#turnOf(action)
         hasWaited ||= step === "waits"
         if (step === undefined || step === "waits") continue
@@ -178,7 +204,8 @@ class EventRun<S extends object> {
   /** A fault that may be possible only now, while the protocol is at work. */
   #seized(): number | undefined {
     const kind = this.#kinds.find(
-      ({ isReady, actions }) => !isReady && this.#moves.isPossible(actions) && this.#chance.happens(0.15),
+      ({ isReady, actions }) =>
+        !isReady && this.#moves.isPossible(actions) && this.#chance.happens(probabilities.transientFault),
     )
     return kind && this.#moves.stepOf(kind.actions)
   }

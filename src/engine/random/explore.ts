@@ -23,6 +23,9 @@ const defaults = {
 /** How many counterexamples are compared with the first one. */
 const extraCounterexamplesMax = 6
 
+/** The default of `extraRuns`. It is a multiple of the runs so far, because a rare violation takes long to find again. */
+const extraRuns = { factor: 2, min: 500, max: 8_000 } as const
+
 /**
  * Checks a model with random runs. The first violation is shrunk and compared with some others of the same property, and the
  * shortest one is reported. The same model, properties and options always give the same report, unless `shouldStop` ends it
@@ -59,7 +62,8 @@ export function explore<S extends object>(
   function shortestLike(first: Violation): Violation {
     let best = first
     let from = firstNumber(first.path) + 1
-    const end = from + (options.extraRuns ?? Math.min(8_000, Math.max(500, 2 * (from - range.from))))
+    const wanted = extraRuns.factor * (from - range.from)
+    const end = from + (options.extraRuns ?? Math.min(extraRuns.max, Math.max(extraRuns.min, wanted)))
     for (let count = 0; count < extraCounterexamplesMax && from < end && best.length > 1 && !isStopped; count += 1) {
       const other = firstViolation(quick, { from, to: end }, first.property)
       if (other === undefined) break

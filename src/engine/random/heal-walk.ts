@@ -12,7 +12,10 @@ export function healWalk<S extends object>(
   const isFair = isFairIn(ending)
   function possible(isNew: (step: number) => boolean, idle: number): readonly number[] {
     const steps: number[] = []
-    for (const step of walk.all(isFair)) if (steps.push(step) > idle && isNew(step)) break
+    for (const step of walk.all(isFair)) {
+      steps.push(step)
+      if (steps.length > idle && isNew(step)) break
+    }
     return steps
   }
   function take(step: number): boolean {

@@ -21,7 +21,7 @@ export function judgeRun<S extends object>(setup: RunSetup<S>, steps: readonly S
   const { states } = run
   const upTo = (length: number, broken: Broken): Run => {
     const taken = steps.slice(0, length)
-    return { steps: taken, violation: violationOf(broken, taken, { shortest: length === 0 || null }) }
+    return { steps: taken, violation: violationOf(broken, taken, { shortest: length === 0 ? true : null }) }
   }
   for (const [index, state] of states.entries()) {
     const broken =

@@ -7,6 +7,9 @@ import { type Cast, castOf, type Focus } from "./event-kinds.ts"
 import { type NoteTried, newNoteTried, type OnTried, type RandomSource } from "./picker.ts"
 import type { Walk } from "./walk.ts"
 
+/** Draws to find a step that disables another. They are few, because each one runs an effect. */
+const conflictTriesMax = 6
+
 /** The steps of a run, one by one. The walk takes each before the next one is drawn. */
 export type Steps = Generator<number, undefined>
 
@@ -73,11 +76,11 @@ export class Moves<S extends object> {
     }
   }
 
-  /** Of a few drawn steps, one that gets in the way of another, as the cut of a link does that a message is on. */
+  /** Draws a step, and prefers one that disables one of `others`, such as a network partition that blocks a pending message. */
   stepAgainst(actions: readonly number[], others: readonly number[]): number {
     const { walk } = this
     const tried = new Set<number>()
-    for (let left = others.length > 0 ? 6 : 0; left > 0; left -= 1) {
+    for (let left = others.length > 0 ? conflictTriesMax : 0; left > 0; left -= 1) {
       const step = this.stepOf(actions)
       if (tried.has(step)) continue
       tried.add(step)

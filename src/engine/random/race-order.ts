@@ -36,7 +36,10 @@ export class RaceOrder<S> {
       .find(({ step }) => this.#walk.changes(step))
     if (first === undefined) return undefined
     this.#priorities.delete(first.step)
-    if (this.#takesTurns) this.#lastTurns.set(this.#processOf(first.step), ++this.#turn)
+    if (this.#takesTurns) {
+      this.#turn += 1
+      this.#lastTurns.set(this.#processOf(first.step), this.#turn)
+    }
     return first.step
   }
 

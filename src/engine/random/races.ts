@@ -32,6 +32,12 @@ const drawHabits = ({ pick }: Chance) => ({
 /** Between two events, the protocol takes at most so many steps, and returns so often to a state that it was in. */
 const limits = { steps: 80, repeats: 6 } as const
 
+/** Kinds that are not enabled at the start seldom get a turn, so they weigh more once they are. */
+const rareKindFactor = 3
+
+/** How often an event is aimed at a pending step, which a blind choice would seldom hit. */
+const conflictProbability = 0.3
+
 class RaceRun<S extends object> {
   readonly #moves: Moves<S>
   readonly #habits: ReturnType<typeof drawHabits>
@@ -95,7 +101,9 @@ class RaceRun<S extends object> {
     const { repair } = this.#habits
     if (moves.isPossible(cast.repairs) && chance.happens(repair / (repair + kinds.length)))
       return moves.stepOf(cast.repairs)
-    const [kind] = chance.shuffled(kinds, ({ weight, isReady }) => (isReady ? weight : 3 * weight))
-    return kind && moves.stepAgainst(kind.actions, chance.happens(0.3) ? moves.pending(this.#protocol) : [])
+    const [kind] = chance.shuffled(kinds, ({ weight, isReady }) => (isReady ? weight : rareKindFactor * weight))
+    return (
+      kind && moves.stepAgainst(kind.actions, chance.happens(conflictProbability) ? moves.pending(this.#protocol) : [])
+    )
   }
 }

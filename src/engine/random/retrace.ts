@@ -44,14 +44,16 @@ export function retrace<S extends object>(
     const taken: Step[] = []
     let state = initialState(model)
     let broken = judge.ofState(state)
-    for (const step of steps)
-      for (const one of broken === null ? wayTo(state, step, mayDetour) : []) {
+    for (const step of steps) {
+      if (broken !== null) break
+      for (const one of wayTo(state, step, mayDetour)) {
         if (broken !== null) break
         const before = state
         state = take(before, one)
         taken.push(one)
         broken = judge.ofStep(before, state, one)
       }
+    }
     if (broken !== null) return violationOf(broken, taken, { shortest: null })
     const ended = judgeEndings(judge, (ending) => heal(model, state, defaults.healingStepsMax, ending))
     if (ended !== null) return violationOf(ended.broken, taken, { shortest: null, healed: ended.healed })

@@ -14,8 +14,14 @@ export function newRunSeeds(seed: number): RunSeeds {
   let generator = xorshift128plus(seed)
   let at = -1
   return (number) => {
-    if (number < at) [generator, at] = [xorshift128plus(seed), -1]
-    if (number - at >= farFrom) [generator, at] = [afterJumps(generator, number - at), number]
+    if (number < at) {
+      generator = xorshift128plus(seed)
+      at = -1
+    }
+    if (number - at >= farFrom) {
+      generator = afterJumps(generator, number - at)
+      at = number
+    }
     for (; at < number; at += 1) generator.jump()
     return new fc.Random(generator)
   }

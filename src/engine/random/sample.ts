@@ -27,9 +27,15 @@ export interface Sample {
   readonly violation?: Violation
 }
 
+/** Added to one healing step per protocol choice, because some steps must run several times. */
+const spareHealingSteps = 200
+
 /** Steps of healing that are enough for a model that comes to rest. One that does not would cost thousands in each run. */
 export const briefHealing = <S extends object>(model: Model<S>): number =>
-  affordable(model).actions.reduce((sum, { kind, choices }) => sum + (kind === "protocol" ? choices.length : 0), 200)
+  affordable(model).actions.reduce(
+    (sum, { kind, choices }) => sum + (kind === "protocol" ? choices.length : 0),
+    spareHealingSteps,
+  )
 
 /** Makes a few random runs, for a search that tries many models. */
 export function sample<S extends object>(
@@ -45,7 +51,8 @@ export function sample<S extends object>(
   let number = from
   while (number < to && !counter.watch()) {
     const path: RunPath<S> = { steps: [], states: [] }
-    const drawn = drawRun(setup, seeds(number++), counter, onRun && path).violation
+    const drawn = drawRun(setup, seeds(number), counter, onRun && path).violation
+    number += 1
     onRun?.(path)
     const violation = drawn?.unsettledAfter === undefined ? drawn : retrace(model, properties, drawn)
     if (violation !== undefined) return { tally: counter.tally({ from, to: number }, violation.property), violation }

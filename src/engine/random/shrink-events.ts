@@ -17,6 +17,10 @@ interface Script {
 /** Protocol steps between two steps of a script. While other actions are held back, a client may retry forever. */
 const settlingMax = 40
 
+/** A random variation frees a share of the protocol's actions. It omits few events, because the violation may need them. */
+const freedShares = [0, 0.3, 0.6]
+const omitProbability = 0.05
+
 /**
  * Shrinks a counterexample by its events: faults, requests and recoveries. Removing an event derails the protocol steps that follow
  * it, so the steps whose timing does not matter are generated again. The tester's model may deliver more messages at once than
@@ -39,14 +43,16 @@ export function shrinkEvents<S extends object>(
   function attempt(omitted: readonly Step[], freed: readonly string[]): void {
     const changed = { steps: script.steps.filter((step) => !omitted.includes(step)), free: [...script.free, ...freed] }
     const played = play(tester, changed)
-    if (played !== null) [script, trace] = [changed, played]
+    if (played === null) return
+    script = changed
+    trace = played
   }
 
   // An attempt can end without a step, so the tester's limit alone does not bound this loop.
   for (let tries = 0; trace === null && tries <= tester.statesMade() && !tester.isOver(); tries += 1) {
-    const share = chance.pick([0, 0.3, 0.6])
+    const share = chance.pick(freedShares)
     attempt(
-      events.filter((_, at) => at === tries % events.length || chance.happens(0.05)),
+      events.filter((_, at) => at === tries % events.length || chance.happens(omitProbability)),
       protocol.filter(() => chance.happens(share)),
     )
   }

@@ -69,11 +69,15 @@ export function together(arrows: readonly DrawnArrow[]): readonly DrawnArrow[] {
 /** The distance between two slots, in lanes. */
 const slotWidth = 0.05
 
+/** The first slot is just inside the edge of the lane. Slots wrap around before they reach its middle. */
+const firstSlotOffset = 0.48
+const slotsPerLane = 8
+
 /** The place of a track, in lanes from the first one: at the edge of the receiver's lane, towards the sender. */
 export function placeOf({ from, to, slot }: Track, lanes: readonly string[]): number {
   const sender = lanes.indexOf(from)
   const receiver = lanes.indexOf(to)
-  return receiver + Math.sign(sender - receiver) * (0.48 - (slot % 8) * slotWidth)
+  return receiver + Math.sign(sender - receiver) * (firstSlotOffset - (slot % slotsPerLane) * slotWidth)
 }
 
 /** Where an arrow begins and ends, in lanes from the first one. A lost message ends halfway to its receiver. */

@@ -31,6 +31,7 @@ export const factsText = (names: readonly string[], summary: Summary): string =>
 
 /** The label of an arrow. */
 export function arrowText({ says, count, link }: DrawnArrow): string {
-  const text = link === undefined ? says : link === "cut" ? "network partition" : "network heals"
+  const linkLabels = { cut: "network partition", healed: "network heals" }
+  const text = link === undefined ? says : linkLabels[link]
   return count > 1 ? `${text} (${count} times)` : text
 }

@@ -63,7 +63,9 @@ const indented = (line: string): string => `  ${line}`
 
 function arrowLine(arrow: DrawnArrow, idOf: (lane: string) => string, number: string): string {
   const { from, to, link, late } = arrow
-  const line = link === "cut" || late?.end === "lost" ? "--x" : link === "healed" || late ? "-->>" : "->>"
+  let line = "->>"
+  if (link === "cut" || late?.end === "lost") line = "--x"
+  else if (link === "healed" || late) line = "-->>"
   return `${idOf(from)}${line}${idOf(to)}: ${escaped(number + arrowText(arrow))}`
 }
 

@@ -9,7 +9,7 @@ import { loosely } from "./loose-values.ts"
 import type { KnownSetting } from "./system.ts"
 
 /**
- * The document with what people write who know Kafka and not our names: `min.insync.replicas`, `brokers: "3"`,
+ * Normalises a document that uses Kafka's own setting names or short forms: `min.insync.replicas`, `brokers: "3"`,
  * `topics: [orders]`. Only what can mean one thing is changed; the rest is left for the definition to reject. Errors are
  * still reported where they were written.
  */
@@ -41,7 +41,7 @@ class Reading {
   readonly #shape: Shape
   readonly #settings: readonly KnownSetting[]
   readonly #borrowed: Borrowed[] = []
-  /** By path, as JSON: where that which now stands there was written. */
+  /** By path, as JSON: where the user wrote the value that was moved to that path. */
   readonly #origins = new Map<string, Path>()
 
   constructor(written: SpecDocument, shape: Shape, settings: readonly KnownSetting[]) {
@@ -97,7 +97,7 @@ class Reading {
     else same.entries.push(entry)
   }
 
-  /** Puts a borrowed setting in the place of ours, or back where it has no counterpart or ours is written too. */
+  /** Moves a Kafka setting to the model's key. It stays where it was if it has no counterpart, or if that key is set too. */
   #settle(data: Fields, { setting, part, entries }: Borrowed): void {
     const [first] = entries
     if (first === undefined) return

@@ -28,7 +28,7 @@ export interface ConfigurationOptions {
   readonly isComplete?: boolean
 }
 
-/** A configuration, and what there is to say of how it was understood. */
+/** A configuration, with notes on how it was interpreted. */
 export interface Configuration {
   readonly config: unknown
   readonly notes: readonly string[]
@@ -116,7 +116,7 @@ function refusalOf(
   return refusal(where.code, where.document.file, problems)
 }
 
-/** The same without what there is to say of it. */
+/** Like `readConfiguration`, but returns only the configuration. */
 export const configurationOf = (...how: Parameters<typeof readConfiguration>): unknown =>
   readConfiguration(...how).config
 
@@ -160,6 +160,6 @@ function namedByProfiles(system: System, systems: readonly System[], root: strin
     .filter((id) => named.has(id))
 }
 
-/** Whether an override is about what stands at a path: about it, or about what it stands in. */
+/** Whether an override sets a path or one of its ancestors. */
 const isAt = (set: Path, path: Path): boolean =>
   set.length <= path.length && set.every((key, index) => key === path[index])

@@ -40,18 +40,13 @@ function historiesIn(placed: readonly PlacedRule[], systems: readonly System[]):
     const { choice = "", history } = one.rule
     if (history === undefined) continue
     const values = choices.get(choice)
-    const problems =
-      values === undefined
-        ? [
-            at(
-              one,
-              ["choice"],
-              `expected a choice that profiles decide, found ${choice}${suggestion(choice, choices.keys())}`,
-            ),
-          ]
-        : histories.has(choice)
-          ? [at(one, ["history"], `expected one history of ${choice}, found another one`)]
-          : mistakesIn(one, history, values)
+    const problems: Problem[] = []
+    if (values === undefined) {
+      const hint = suggestion(choice, choices.keys())
+      problems.push(at(one, ["choice"], `expected a choice that profiles decide, found ${choice}${hint}`))
+    } else if (histories.has(choice))
+      problems.push(at(one, ["history"], `expected one history of ${choice}, found another one`))
+    else problems.push(...mistakesIn(one, history, values))
     if (problems.length > 0) throw refusal("BAD_SPEC", one.document.file, problems)
     histories.set(choice, history)
   }

@@ -19,8 +19,10 @@ export function loosely(value: unknown, shapes: readonly Shape[], typed = String
   if (typeof value === "number" && isNumber) return value
   if (types.includes("string")) return typeof value === "string" ? value : typed
   if (isNumber && /^\s*-?\d{1,15}\s*$/.test(typed)) return Number(typed)
-  if (types.includes("boolean"))
-    return yes.includes(typed.toLowerCase()) || (no.includes(typed.toLowerCase()) ? false : value)
+  if (types.includes("boolean")) {
+    if (yes.includes(typed.toLowerCase())) return true
+    return no.includes(typed.toLowerCase()) ? false : value
+  }
   const list = shapes.find(({ type }) => type === "array")
   return list?.items === undefined ? value : [loosely(value, [list.items], typed)]
 }
@@ -35,5 +37,6 @@ function wordFor(typed: string, words: readonly unknown[]): unknown {
   const same = words.filter((word) => String(word).toLowerCase() === typed)
   if (same.length === 1) return same[0]
   if (!words.includes("on") || !words.includes("off")) return undefined
-  return yes.includes(typed) ? "on" : no.includes(typed) ? "off" : undefined
+  if (yes.includes(typed)) return "on"
+  return no.includes(typed) ? "off" : undefined
 }

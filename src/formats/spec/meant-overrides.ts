@@ -9,7 +9,7 @@ import type { Override } from "./overrides.ts"
 import { targetOfSet } from "./set-path.ts"
 import type { KnownSetting, System } from "./system.ts"
 
-/** Overrides with the paths and values of the configuration, and what there is to say of them. */
+/** Overrides with the paths and values of the configuration, and notes for the user. */
 export interface Meant {
   readonly overrides: readonly Override[]
   readonly notes: readonly string[]
@@ -25,7 +25,7 @@ export function meantOverrides(system: System, config: unknown, overrides: reado
   // Each is read in the configuration that those before it have made, which may have other topics.
   const now = structuredClone(config) as Record<string, unknown>
   const meant = overrides.flatMap((one) => {
-    // No name of ours, and as a key of an object it would change all objects.
+    // Left for validation to reject, because assigning this key would pollute the prototype.
     if (one.path.includes("__proto__")) return [one]
     const { path, found } = targetOfSet(dotted(one.path), { shape, settings, config: now, value: one.value })
     const all = found === undefined ? [{ ...one, path }] : borrowed(found.setting, path, one, now)
@@ -59,7 +59,7 @@ function everyPath(path: Path, config: unknown): readonly Path[] {
   return names.map((name) => [...path.slice(0, star), name, ...path.slice(star + 1)])
 }
 
-/** A value as a scenario that has it at this path would be understood. */
+/** Normalises a value as if a scenario file had it at this path. */
 function valueAt({ text, path, value }: Override, shape: Shape, { knownSettings = [] }: System): unknown {
   const at = ["config", ...path]
   const document = {

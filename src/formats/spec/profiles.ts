@@ -55,7 +55,7 @@ export function readProfiles(root: string, systems: readonly System[], of?: Syst
   return of === undefined ? all : all.filter(({ system }) => system === of.name)
 }
 
-/** A profile that a configuration names, and what there is to say where it names another release. */
+/** A profile that a configuration names, with a note if the profile is of another release than the one given. */
 export interface Named {
   readonly profile: Profile
   readonly note?: string
@@ -63,7 +63,7 @@ export interface Named {
 
 /**
  * The profile that a text means to a system: one by its name, or by a release such as `2.8`, which behaves as the last
- * profile at or before it. A text is the message where there is none.
+ * profile at or before it. Returns an error message if there is none.
  */
 export function profileFor(root: string, given: string, system: System, systems: readonly System[]): Named | string {
   const named = profileNames(root).includes(given) ? readProfile(root, given, systems) : []

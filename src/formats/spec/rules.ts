@@ -42,7 +42,7 @@ const formerSchema = z.strictObject({
 
 export type Former = z.infer<typeof formerSchema>
 
-/** What real clusters met, and a model without it cannot show. */
+/** A bug or incident of real clusters that the model cannot show, because it simplifies the rule. */
 const hiddenSchema = z.strictObject({
   see: z
     .string()

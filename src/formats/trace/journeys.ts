@@ -29,7 +29,9 @@ export function journeysOf<S extends object>(
       .toReversed()
       .map((message) => {
         const at = gone.findLastIndex((one) => isSame(one.message, message))
-        return { message, sent: at < 0 ? now : (gone.splice(at, 1)[0]?.sent ?? now) }
+        if (at < 0) return { message, sent: now }
+        const [earlier] = gone.splice(at, 1)
+        return { message, sent: earlier?.sent ?? now }
       })
       .toSorted((a, b) => a.sent - b.sent)
     for (const { message, sent } of gone) {

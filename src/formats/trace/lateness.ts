@@ -35,8 +35,8 @@ export function lateAmong<S extends object>(
 const isOnSameLink = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to
 
 /**
- * A message is late if it waits during a turn, a fault or a user's request. A routine message is late only during a turn, or a
- * fault of one of its two processes.
+ * A message is late if it waits during a leader change (`isTurn`), a fault or a user's request. A routine message is late only
+ * during a leader change, or a fault of one of its two processes.
  */
 function isLate<S extends object>(
   { actions }: Model<S>,

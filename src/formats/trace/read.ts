@@ -14,6 +14,9 @@ import { checkRequiredModule } from "./module.ts"
 import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
 
+/** Limits the errors for one file, because each suggestion compares all action names. */
+const unknownActionsMax = 50
+
 /** A trace ready to be replayed: its model is built, and its property is found. */
 export interface Trace {
   readonly file: string
@@ -92,5 +95,5 @@ function unknownActions(document: SpecDocument, model: Model<object>, data: Trac
       .filter(([, { action }]) => !names.includes(action))
       .map(([index, { action }]) => [part, index, action] as const),
   )
-  return unknown.slice(0, 50).map((one) => problem(...one))
+  return unknown.slice(0, unknownActionsMax).map((one) => problem(...one))
 }

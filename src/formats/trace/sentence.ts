@@ -12,7 +12,7 @@ export function sentence(happenings: readonly Happening[]): string {
     const subject = together(who)
     const deed = who.length > 1 ? pluralOf(does) : does
     const last = clauses.at(-1)
-    // A deed that has a clause of its own cannot go on with "and".
+    // A predicate that has a clause of its own cannot go on with "and".
     if (last?.subject === subject && !hasClause(last.deeds.at(-1) ?? "")) last.deeds.push(deed)
     else clauses.push({ subject, deeds: [deed] })
   }

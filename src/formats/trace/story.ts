@@ -91,7 +91,7 @@ interface Row<S> {
   readonly end: Moment<S>
 }
 
-/** A step gets a row for each of its turns. If only minor things happen in it, it gets none, unless it is needed. */
+/** A step gets a row for each leader change (`isTurn`). If only minor things happen in it, it gets none, unless it is needed. */
 function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: boolean): readonly Row<S>[] {
   const hasTurn = (happenings: readonly Happening[]): boolean => happenings.some(({ isTurn }) => isTurn)
   const rows: Row<S>[] = []
@@ -99,7 +99,7 @@ function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: bool
     const last = rows.at(-1)
     const happenings = end.happenings.filter(isMajor)
     if (last === undefined || (hasTurn(last.happenings) && hasTurn(happenings))) rows.push({ happenings, end })
-    else rows.splice(-1, 1, { happenings: [...last.happenings, ...happenings], end })
+    else rows[rows.length - 1] = { happenings: [...last.happenings, ...happenings], end }
   }
   if (rows.some(({ happenings }) => happenings.length > 0)) return rows
   return isNeeded ? rows.map(({ end }) => ({ happenings: moments[0].happenings, end })) : []

@@ -50,8 +50,10 @@ function partText(key: string, value: unknown): string {
   const document = new Document({ [key]: value }, { aliasDuplicateObjects: false, compat: "yaml-1.1" })
   const node = document.get(key)
   const isDense = isMap(node) && key !== "report"
-  const inFlow = isDense && key === "config" ? node.items.map((pair) => pair.value) : isDense ? [node] : []
-  for (const part of inFlow) if (isCollection(part)) part.flow = true
+  if (isDense) {
+    const inFlow = key === "config" ? node.items.map((pair) => pair.value) : [node]
+    for (const part of inFlow) if (isCollection(part)) part.flow = true
+  }
   numberSteps(node)
   visit(document, { Scalar: (_key, scalar) => quote(scalar) })
   const text = document.toString({ lineWidth: 0 })
@@ -64,12 +66,16 @@ function wrappedFlow(line: string): string {
   const entries: string[] = []
   let before = ""
   for (const piece of line.split(/(?<=,|^ *[\w-]+: [{[]) (?=\S)/)) {
-    entries.push(depth(before) > 1 ? `${entries.pop()} ${piece}` : piece)
+    if (depth(before) > 1) entries[entries.length - 1] += ` ${piece}`
+    else entries.push(piece)
     before += piece
   }
   const lines = entries.splice(0, 1)
-  for (const entry of entries)
-    lines.push(`${lines.at(-1)} ${entry}`.length <= width ? `${lines.pop()} ${entry}` : `    ${entry}`)
+  for (const entry of entries) {
+    const joined = `${lines.at(-1)} ${entry}`
+    if (joined.length <= width) lines[lines.length - 1] = joined
+    else lines.push(`    ${entry}`)
+  }
   return lines.join("\n")
 }
 

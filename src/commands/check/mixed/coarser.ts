@@ -10,11 +10,13 @@ import type { Finding, Subjects } from "./subjects.ts"
  * the messages whose timing matters.
  */
 export function withPromptMessages(plan: Plan, subjects: Subjects, found: Finding): Finding {
-  return promptGroupsOf(plan).reduce((best, group) => {
+  let best = found
+  for (const group of promptGroupsOf(plan)) {
     const prompt = partAt(subjects(best.variation)?.config, ["prompt"]) as readonly string[]
-    if (prompt.includes(group)) return best
-    return movedTo(subjects, best, { settings: { ...best.variation.settings, prompt: [...prompt, group] } }) ?? best
-  }, found)
+    if (prompt.includes(group)) continue
+    best = movedTo(subjects, best, { settings: { ...best.variation.settings, prompt: [...prompt, group] } }) ?? best
+  }
+  return best
 }
 
 /** The groups of messages that the model can deliver at once. */

@@ -6,6 +6,9 @@ import type { Subject } from "./subjects.ts"
 import { nothing, type SearchTally, sum } from "./tally.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
+/** A goal may be unreachable, so the search for it ends at this multiple of the planned runs. */
+const goalRunsFactor = 3
+
 export const statesSeenMax = 1_000_000
 
 /** The results of a search so far. */
@@ -37,7 +40,7 @@ export class Collected {
     const goals = own.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
     const isOpen = (): boolean => this.tally.broken === null && goals.some(({ name }) => !this.tally.judged[name])
     const corrected = this.#plan.knownDefects.map(({ id }) => id)
-    const end = 3 * this.#plan.runs
+    const end = goalRunsFactor * this.#plan.runs
     for (let number = jobCount(this.#plan); this.tally.runs < end && isOpen() && !shouldStop(); number += 1)
       this.add([work({ number, corrected })])
   }

@@ -10,7 +10,7 @@ import { type Subjects, spentIn, type Variation } from "./subjects.ts"
 /** The runs of a task share a model and a prefix. With fewer, building models would take most of the time. */
 const runsInTask = 6
 
-/** The shares of the tasks that do something. */
+/** The probability that a task uses each tactic. */
 const shares = {
   /** Begin with no known bug fixed, since a fix may mask what a changed rule breaks. Such tasks take twice as long. */
   unfixed: 0.2,
@@ -36,7 +36,9 @@ export function* drawDirectedRuns(
   chance: Chance,
 ): Iterable<Runs> {
   const tasks = runs / runsInTask
-  for (let left = Math.floor(tasks) + Number(chance.happens(tasks % 1)); left > 0; left -= 1) {
+  // Random rounding keeps the average number of runs.
+  const count = chance.happens(tasks % 1) ? Math.ceil(tasks) : Math.floor(tasks)
+  for (let left = count; left > 0; left -= 1) {
     const subject = subjects(from.variation, true)
     invariant(subject, "a run has settings that fit together")
     const prefix = drawPrefix(from, chance)

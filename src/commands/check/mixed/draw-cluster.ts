@@ -31,8 +31,10 @@ export const alternativesAt = (
 export function newSpecialBudgets({ variations }: Plan, subjects: Subjects): (subject: Subject) => readonly string[] {
   let usual: Readonly<Record<string, number>> | undefined
   return (subject) => {
-    const first = usual === undefined && subjects({ drawn: variations.map(() => 0), corrected: [] }, true)
-    usual ??= first ? spendable(first) : {}
+    if (usual === undefined) {
+      const first = subjects({ drawn: variations.map(() => 0), corrected: [] }, true)
+      usual = first ? spendable(first) : {}
+    }
     return Object.keys(spendable(subject)).filter((name) => usual?.[name] === undefined)
   }
 }

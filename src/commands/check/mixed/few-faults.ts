@@ -33,10 +33,10 @@ export function fewerFaults(system: System, subject: Subject, chance: Chance): B
     const property = chance.pick(gained)
     const grown = (budgets: Budgets, name: string, times: number): Budgets | undefined =>
       gainedWith({ ...budgets, [name]: times }).includes(property) ? { ...budgets, [name]: times } : undefined
-    return drawOrder().reduce(
-      (budgets, { name, times }) => grown(budgets, name, times) ?? grown(budgets, name, 1) ?? budgets,
-      few,
-    )
+    let allowed = few
+    for (const { name, times } of drawOrder())
+      allowed = grown(allowed, name, times) ?? grown(allowed, name, 1) ?? allowed
+    return allowed
   }
   return undefined
 }

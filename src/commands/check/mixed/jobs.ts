@@ -28,6 +28,9 @@ const ownSearch = {
   withVary: { evaluationsMax: 5_000, statesMax: 1_000 },
   without: { evaluationsMax: 25_000, statesMax: 100_000 },
 } as const
+/** One job in so many starts its runs from a stored trace, which reaches states that are rare in random runs. */
+const fromTraceEvery = 3
+
 /** The stored traces are divided among so many jobs, from the first on. */
 const replayingJobs = 16
 
@@ -95,9 +98,12 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
     if (cellsIn(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)
     const survey = runs === runsInJob ? surveySizes(plan, subjects, number, corrected) : []
-    const part = number % ownEvery[variety] === 0 ? "own" : number % 2 === 0 ? "events" : "races"
+    const strategy = number % 2 === 0 ? "events" : "races"
+    const part = number % ownEvery[variety] === 0 ? "own" : strategy
     const fromTrace =
-      variety === "withVary" && part !== "own" && number % 3 === 2 ? parts.fromTraces(number, runs, corrected) : []
+      variety === "withVary" && part !== "own" && (number + 1) % fromTraceEvery === 0
+        ? parts.fromTraces(number, runs, corrected)
+        : []
     const variation = { drawn: [], corrected }
     return [
       ...([survey, fromTrace].find((tasks) => tasks.length > 0) ?? parts[part](number, runs, corrected)),

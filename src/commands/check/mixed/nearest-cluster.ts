@@ -52,13 +52,12 @@ export function newNearestCluster(plan: Plan): (wanted: unknown) => readonly num
 
   return (other) => {
     const wanted = leavesOf(other)
+    const drawn = lists.map(() => 0)
     // Two lists may set the same key, so each list chooses again when the others have chosen.
-    return [...lists.entries(), ...lists.entries()].reduce<readonly number[]>(
-      (drawn, [list, alternatives]) => {
-        const distances = alternatives.map((_, index) => distance(drawn.with(list, index), wanted))
-        return drawn.with(list, distances.indexOf(Math.min(...distances)))
-      },
-      lists.map(() => 0),
-    )
+    for (const [list, alternatives] of [...lists.entries(), ...lists.entries()]) {
+      const distances = alternatives.map((_, index) => distance(drawn.with(list, index), wanted))
+      drawn[list] = distances.indexOf(Math.min(...distances))
+    }
+    return drawn
   }
 }

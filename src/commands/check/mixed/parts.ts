@@ -35,12 +35,26 @@ const drawsMax = 20
 /** States in a run of events or races at most. Nearly all end sooner. */
 export const usualDepth = 400
 
+/** States in a swarm run at most. Such a run has no event count that would end it sooner. */
+const swarmDepth = 150
+
+const probabilities = {
+  /** Races run only the quorum's actions, so that their steps go into elections. */
+  quorumOnly: 0.8,
+  /** A job allows few faults, because some properties are checked only then. */
+  fewFaults: 0.35,
+  /** A budget that a trace spends is raised, so that the same fault can happen again. */
+  raiseBudget: 0.7,
+  /** Another budget is added. This is multiplied by its size, because larger budgets matter more. */
+  addBudget: 1 / 16,
+} as const
+
 export const seededChance = (seed: number): Chance => chanceOf(new fc.Random(xorshift128plus(seed)))
 
 /** Raises most of the given budgets to the scenario's, and adds a few others. */
 export function drawMoreBudgets({ config }: Plan, budgets: Budgets, chance: Chance): Budgets {
   const more = Object.entries(budgetsIn(config)).filter(([name, times]) =>
-    chance.happens(name in budgets ? 0.7 : times / 16),
+    chance.happens(name in budgets ? probabilities.raiseBudget : times * probabilities.addBudget),
   )
   return { ...budgets, ...Object.fromEntries(more) }
 }
@@ -56,9 +70,11 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
         const subject = subjects(variation, true)
         if (subject === undefined) continue
         const part = strategy === "races" ? plan.system.quorum?.(subject.config)?.actions : undefined
-        if (part !== undefined && chance.happens(0.8)) return { variation, strategy, focus: { part } }
+        if (part !== undefined && chance.happens(probabilities.quorumOnly))
+          return { variation, strategy, focus: { part } }
         const mayNarrow = plan.propertyNames === null && plan.goal === undefined && strategy === "events"
-        const budgets = mayNarrow && chance.happens(0.35) ? fewerFaults(plan.system, subject, chance) : undefined
+        const budgets =
+          mayNarrow && chance.happens(probabilities.fewFaults) ? fewerFaults(plan.system, subject, chance) : undefined
         return {
           variation: { ...variation, ...(budgets && { budgets }) },
           strategy,
@@ -106,7 +122,10 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
     events: runsOf(inSomeCluster("events")),
     races: runsOf(inSomeCluster("races")),
     fromTraces: runsOf(fromTrace),
-    own: runsOf((_number, _chance, corrected) => ({ variation: { drawn: [], corrected }, strategy: "swarm" }), 150),
+    own: runsOf(
+      (_number, _chance, corrected) => ({ variation: { drawn: [], corrected }, strategy: "swarm" }),
+      swarmDepth,
+    ),
     sweep: cellsOf("faults"),
     quorumSweep: cellsOf("quorum"),
   }

@@ -42,8 +42,17 @@ export function* resultsOf(
   }
 
   while (isWanted(made) && !shouldStop()) {
-    while (mayBegin() && crew?.isFree({ made, left: list.length - made })) crew.give(orderAt(begun++))
-    note(work(orderAt(mayBegin() ? begun++ : made)))
+    while (mayBegin() && crew?.isFree({ made, left: list.length - made })) {
+      crew.give(orderAt(begun))
+      begun += 1
+    }
+    if (mayBegin()) {
+      note(work(orderAt(begun)))
+      begun += 1
+    } else {
+      // Repeat the oldest unfinished job instead of waiting for its thread.
+      note(work(orderAt(made)))
+    }
     for (let result = crew?.receive(); result !== undefined; result = crew?.receive()) note(result)
     for (let result = done.get(list.numberAt(made)); result && isWanted(made); result = done.get(list.numberAt(made))) {
       for (const id of Object.keys(result.tally.met)) if (!metIn.has(id)) metIn.set(id, result.number)

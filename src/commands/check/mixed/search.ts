@@ -97,7 +97,10 @@ export function searchBy(
   { crew, shard, results, onViolation }: Sharing = {},
 ): Searched {
   let isStopped = false
-  const shouldStop = (): boolean => (isStopped ||= watch.shouldStop?.() === true)
+  const shouldStop = (): boolean => {
+    isStopped ||= watch.shouldStop?.() === true
+    return isStopped
+  }
   const subjects = newSubjects(plan)
   const judging: Judging = { subjects, knownDefects: plan.knownDefects, shouldStop }
   const own = subjects({ drawn: [], corrected: [] }, true)

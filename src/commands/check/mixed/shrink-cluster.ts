@@ -97,6 +97,8 @@ function inSmallerCluster(plan: Plan, judging: Judging, found: Finding): Finding
   let searchesLeft: number = limits.clusters
 
   function search(variation: Variation): Finding | undefined {
+    if (searchesLeft === 0) return undefined
+    searchesLeft -= 1
     const { model, properties } = subjects(variation) as Subject
     const judged = properties.filter(({ name }) => name === found.violation.property)
     const { violation } = sample(model, judged, { seed, from: 0, to: limits.runs, strategy: "events", shouldStop })
@@ -113,7 +115,7 @@ function inSmallerCluster(plan: Plan, judging: Judging, found: Finding): Finding
       .filter((one) => one.size < size)
       .toSorted((a, b) => a.size - b.size)
     for (const { other } of smaller) {
-      const moved = movedTo(subjects, best, other) ?? (searchesLeft-- > 0 ? search(other) : undefined)
+      const moved = movedTo(subjects, best, other) ?? search(other)
       if (moved === undefined) continue
       best = moved
       break

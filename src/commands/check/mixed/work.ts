@@ -93,12 +93,11 @@ export function newWorker(
     return { tally, violation, suspects: violation && suspectsFor(plan, trace, subject.config) }
   }
 
-  const attempt = (task: Runs | Cell | FittedTrace, runsMade: number, comparison?: RuleComparison): Attempt =>
-    "trace" in task
-      ? replay(task, comparison)
-      : "runs" in task
-        ? makeRuns(task, runsMade, comparison)
-        : sweepCell(task, comparison)
+  function attempt(task: Runs | Cell | FittedTrace, runsMade: number, comparison?: RuleComparison): Attempt {
+    if ("trace" in task) return replay(task, comparison)
+    if ("runs" in task) return makeRuns(task, runsMade, comparison)
+    return sweepCell(task, comparison)
+  }
 
   return ({ number, corrected, guidance }) => {
     const comparison = listChangedRules(plan).length > 0 ? new RuleComparison(plan, subjects) : undefined

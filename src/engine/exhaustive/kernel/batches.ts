@@ -83,12 +83,11 @@ export class Batches {
   settle(): number {
     const taken = this.#words[control.taken] as number
     let reached = this.first
-    for (
-      this.count = 0;
-      this.count < taken && reached < this.#end && reached === this.startOf(this.count);
-      this.count += 1
-    )
+    this.count = 0
+    while (this.count < taken && reached < this.#end && reached === this.startOf(this.count)) {
       reached = this.get(this.count, "reached")
+      this.count += 1
+    }
     return reached
   }
 

@@ -125,11 +125,23 @@ export class Kernel<S extends object> {
     this.#both = this.memory.view(this.#rows.take(capacity * 2 + 1), capacity * 2 + 1)
     this.components.setLayout(this.layout, capacity)
     const columns = (count: number): number => this.#rows.take(count * columnWords)
+    // The fields of `Workspace` in assembly/workspace.ts, in order from `layout` on.
     this.memory.write(this.space + workspace.layout * 4, [
-      ...[this.components.layout, this.row.byteOffset, this.#both.byteOffset],
-      ...[columns(capacity), columns(capacity), stepProperties.length === 0 ? 0 : columns(this.#both.length)],
-      ...[columns(1), columns(2), columns(1), columns(1), this.#rows.take(capacity * 2), this.#rows.take(capacity + 3)],
-      ...[this.#rows.take(transitions.queryCount), transitions.queryCount, group],
+      this.components.layout,
+      this.row.byteOffset,
+      this.#both.byteOffset,
+      columns(capacity),
+      columns(capacity),
+      stepProperties.length === 0 ? 0 : columns(this.#both.length),
+      columns(1),
+      columns(2),
+      columns(1),
+      columns(1),
+      this.#rows.take(capacity * 2),
+      this.#rows.take(capacity + 3),
+      this.#rows.take(transitions.queryCount),
+      transitions.queryCount,
+      group,
       ...this.#mirrors.map(({ address }) => address),
     ])
   }

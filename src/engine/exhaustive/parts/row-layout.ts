@@ -28,7 +28,8 @@ export function newLayout(widths: ArrayLike<number>): Layout {
   for (const slot of used.toSorted((a, b) => widthOf(b) - widthOf(a) || a - b)) {
     const width = widthOf(slot)
     const fits = filled.findIndex((bits) => bits + width <= 32)
-    const at = fits === -1 ? filled.push(0) - 1 : fits
+    const at = fits === -1 ? filled.length : fits
+    if (fits === -1) filled.push(0)
     word[slot] = at
     shift[slot] = filled[at] as number
     most[slot] = 2 ** width - 1

@@ -39,7 +39,7 @@ export const newMeetingPlace = (threads: number): MeetingPlace => ({
 /** Thrown in the first thread where the search should stop and the other threads have not started yet. */
 export class StoppedAtStart extends Error {}
 
-/** What a thread can do at a meeting place. */
+/** A barrier for the threads of a search, which also passes on stop requests and failures. */
 export interface Meeting {
   /** Returns when every thread has called it. Fails with `OtherThreadFailed` where another thread has failed. */
   waitForAll(): void
@@ -49,7 +49,7 @@ export interface Meeting {
   checkOthers(): void
 }
 
-/** The meeting of so many threads. Only the first one passes `shouldStop`. */
+/** A barrier for so many threads. Only the first one passes `shouldStop`. */
 export function newMeeting({ meeting }: MeetingPlace, threads: number, shouldStop?: () => boolean): Meeting {
   const state = new Int32Array(meeting)
 

@@ -5,8 +5,10 @@ import { absent, splitUp } from "../../memo/place.ts"
 const marks = { absent: "absent", splitUp: "split up" } as const
 
 /** The value of a component as a text, and back. Keys keep their order, so the model sees the same value in every thread. */
-export const valueText = (value: unknown): string =>
-  value === absent ? marks.absent : value === splitUp ? marks.splitUp : JSON.stringify(value)
+export function valueText(value: unknown): string {
+  if (value === absent) return marks.absent
+  return value === splitUp ? marks.splitUp : JSON.stringify(value)
+}
 
 export function valueOfText(text: string): unknown {
   if (text === marks.absent) return absent

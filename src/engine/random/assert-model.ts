@@ -4,7 +4,6 @@ import { checkOptions } from "../check-options.ts"
 import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
-import { checkRuns } from "./check-runs.ts"
 import type { Run, RunObserver } from "./draw-run.ts"
 import { judgeRun } from "./judge-run.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
@@ -100,4 +99,53 @@ function line({ action, choice }: Step, index: number): string {
 
 function defined(options: { readonly [K in keyof RunOptions]: RunOptions[K] | undefined }): RunOptions {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
+}
+
+type Settings = fc.Parameters<[Run]>
+
+const noLimits = {
+  interruptAfterTimeLimit: Number.POSITIVE_INFINITY,
+  skipAllAfterTimeLimit: Number.POSITIVE_INFINITY,
+} as const satisfies Settings
+
+/**
+ * Like `fc.check`, for a property of runs. A run is checked while it is generated. So a time limit that ends the check before the
+ * property runs could hide a violation. That run is generated again, without a limit.
+ */
+function checkRuns(property: fc.IProperty<[Run]>, given: Settings): fc.RunDetails<[Run]> {
+  const settings = withGlobalSettings(given)
+  const details = fc.check(property, settings)
+  const { path = "" } = settings
+  if (!details.interrupted || details.counterexample !== null || path.includes(":")) return details
+  const number = Number(path) + details.numRuns + details.numSkips
+  const again = { ...settings, ...noLimits, seed: details.seed, path: `${number}`, numRuns: 1, endOnFailure: true }
+  const last = fc.check(property, again)
+  return last.counterexample === null ? details : last
+}
+
+/**
+ * The settings of a test over those that are configured for all tests. Three settings make no sense for all tests, and are
+ * only read from the test itself: `path`, `examples` and `asyncReporter`.
+ */
+function withGlobalSettings(given: Settings): Settings {
+  const { path = "", examples = [], asyncReporter } = given
+  const all = { ...fc.readConfigureGlobal(), ...given, path, examples, asyncReporter } as Settings
+  return { ...all, ...timeLimit(all) }
+}
+
+/**
+ * After `skipAllAfterTimeLimit`, fast-check fails too, but first draws a hundred more runs for each one that is missing. This
+ * takes very long with a large model, so the limit ends the check at once.
+ */
+function timeLimit({
+  interruptAfterTimeLimit: interrupt = Number.POSITIVE_INFINITY,
+  skipAllAfterTimeLimit: skip = Number.POSITIVE_INFINITY,
+  markInterruptAsFailure = false,
+}: Settings): Settings {
+  const isSkip = Number.isFinite(skip) && skip <= interrupt
+  return {
+    ...noLimits,
+    interruptAfterTimeLimit: Math.min(skip, interrupt),
+    markInterruptAsFailure: markInterruptAsFailure || isSkip,
+  }
 }

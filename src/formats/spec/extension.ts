@@ -1,9 +1,9 @@
 import { described } from "../../engine/answers.ts"
 import { checkProperties } from "../../engine/check-model.ts"
+import { sameData } from "../../engine/data.ts"
 import type { Model, Property } from "../../engine/index.ts"
-import { isPlainRecord } from "../../engine/intern.ts"
-import { QuorateError } from "../../support/errors.ts"
-import { guardRule, type RuleFunction } from "./guard-rule.ts"
+import { isPlainRecord, notPlain } from "../../engine/intern.ts"
+import { isPassing, QuorateError } from "../../support/errors.ts"
 import {
   type AppliedExtension,
   type ModuleSource,
@@ -137,4 +137,46 @@ function countedRule({ rules, usage, differenceFlags }: AppliedExtension, name: 
     counts.differences += 1
     differenceFlags[index] = 1
   })
+}
+
+type RuleFunction = (input: unknown, original: (input: unknown) => unknown) => unknown
+
+/** Results that are kept to detect an impure function. One that is impure shows it long before this limit. */
+const resultsMax = 10_000
+
+/**
+ * Wraps a user's rule for one model. The engines cache results and replay steps, so a verdict is true only if the function is pure.
+ * Fails with BAD_MODEL if it throws, changes its argument, or returns two results for one input. The model validates the result.
+ */
+function guardRule(name: string, rule: RuleFunction, onCall: (differs: boolean) => void): RuleFunction {
+  const results = new Map<string, string>()
+  return (input, original) => {
+    const inputText = JSON.stringify(input)
+    const fail = (problem: string, cause?: unknown): QuorateError =>
+      new QuorateError("BAD_MODEL", `rule ${name}: ${problem}. Its input was ${inputText}`, { cause })
+    // Outside strict mode, a write to a frozen object is ignored without an error. So the rule gets a copy, which is compared.
+    const copy: unknown = JSON.parse(inputText)
+    let result: unknown
+    try {
+      result = rule(copy, (given = copy) => original(given))
+    } catch (cause) {
+      if (isPassing(cause)) throw cause
+      throw fail(`it threw ${String(cause)}`, cause)
+    }
+    if (notPlain(copy, "input") !== null || JSON.stringify(copy) !== inputText)
+      throw fail("it changed its argument. Change a copy instead, for example with toSorted() or { ...input }")
+    // The rejection of an async rule would otherwise end the process before the message is printed.
+    if (result instanceof Promise) result.catch(() => {})
+    if (notPlain(result, "result") !== null)
+      throw fail(`it returned ${described(result)}, which is not a valid decision`)
+    const resultText = JSON.stringify(result)
+    const earlier = results.get(inputText) ?? resultText
+    if (earlier !== resultText)
+      throw fail(
+        `it returned ${earlier} and then ${resultText} for the same input. A rule may depend only on its input`,
+      )
+    if (results.size < resultsMax) results.set(inputText, resultText)
+    onCall(!sameData(result, original(input)))
+    return result
+  }
 }

@@ -1,12 +1,11 @@
 import { QuorateError } from "../../support/errors.ts"
-import { list } from "../../support/nearest.ts"
+import { list, plain } from "../../support/nearest.ts"
 import { dotted, type Path } from "../../support/problem.ts"
-import { type Shape, shapeOf } from "../../support/shape.ts"
+import { keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { asMeant, fieldsAt } from "./as-meant.ts"
-import { targetOf, translated } from "./known-settings.ts"
+import { type FoundSetting, isCalled, settingIn, targetOf, translated } from "./known-settings.ts"
 import type { Override } from "./overrides.ts"
-import { targetOfSet } from "./set-path.ts"
 import type { KnownSetting, System } from "./system.ts"
 
 /** Overrides with the paths and values of the configuration, and notes for the user. */
@@ -70,4 +69,79 @@ function valueAt({ text, path, value }: Override, shape: Shape, { knownSettings 
       one.length === at.length && typeof value === "number" ? text.slice(text.indexOf("=") + 1).trim() : undefined,
   }
   return partAt(asMeant(document, { type: "object", properties: { config: shape } }, knownSettings).data, at)
+}
+
+/** What the text before the `=` of a `--set` leads to: a place in the configuration, or a setting of the real system in a part of it. */
+interface Target {
+  readonly path: Path
+  readonly found?: FoundSetting
+}
+
+/** What a search for a path goes by. */
+interface Definition {
+  readonly shape: Shape
+  readonly settings: readonly KnownSetting[]
+  /** The configuration as it is, which knows the names of topics. */
+  readonly config: unknown
+  /** What is to be put there. */
+  readonly value: unknown
+}
+
+/**
+ * Where a dotted path leads. Names of topics and of Kafka's settings have dots too, as in `kafka.topics.com.acme.orders.partitions`,
+ * so every way to take the path apart is tried; one that goes through a topic which exists is preferred, then the longest.
+ * A path that leads nowhere is taken apart at each dot, and at a new topic before the last one.
+ */
+function targetOfSet(text: string, definition: Definition): Target {
+  const words = text.split(".").map((word) => word.trim())
+  const found = targets(words, [], definition).filter((one) => isFor(one, definition))
+  const known = ({ path }: Target): number =>
+    path.filter((_, end) => partAt(definition.config, path.slice(0, end + 1)) !== undefined).length
+  const [best] = found.toSorted((a, b) => known(b) - known(a) || b.path.length - a.path.length)
+  return best ?? settingAnywhere(text, definition.settings) ?? { path: asFarAsKnown(words, [], definition) }
+}
+
+/** Whether a value can stand at a place at all: no topic is a number. */
+function isFor({ path, found }: Target, { shape, value }: Definition): boolean {
+  const isMap = typeof value === "object" && !Array.isArray(value)
+  const takesFields = shapesAt(shape, path).every(
+    ({ type, additionalProperties: any }) => type === "object" && typeof any !== "object",
+  )
+  return found !== undefined || isMap || !takesFields
+}
+
+/** A setting of the real system without the part that it belongs to: `--set min.insync.replicas=1`. */
+function settingAnywhere(text: string, settings: readonly KnownSetting[]): Target | undefined {
+  const setting = settings.find((one) => !one.in.includes("*") && isCalled(one, text))
+  return setting === undefined ? undefined : { path: setting.in.split("."), found: { setting, number: "" } }
+}
+
+function targets(words: readonly string[], at: Path, definition: Definition): readonly Target[] {
+  if (words.length === 0) return [{ path: at }]
+  const { shape, settings } = definition
+  const own = keysAt(shape, at)
+  const isOpen = isOpenAt(shape, at)
+  const found = settingIn(settings, at, words.join("."))
+  return [
+    ...words.flatMap((_, index) => {
+      const name = words.slice(0, index + 1).join(".")
+      const key = isOpen || own.includes(name) ? name : own.find((one) => plain(one) === plain(name))
+      const isItem = index === 0 && /^\d+$/.test(name) && shapesAt(shape, at).some(({ items }) => items !== undefined)
+      return key !== undefined || isItem ? targets(words.slice(index + 1), [...at, key ?? name], definition) : []
+    }),
+    ...(found === undefined ? [] : [{ path: at, found }]),
+  ]
+}
+
+const isOpenAt = (shape: Shape, at: Path): boolean =>
+  shapesAt(shape, at).some(({ additionalProperties }) => typeof additionalProperties === "object")
+
+/** The path of a text that has an error somewhere: the names of topics are kept whole, so that the message is about the rest. */
+function asFarAsKnown(words: readonly string[], at: Path, definition: Definition): Path {
+  const [first, ...rest] = words
+  if (first === undefined) return at
+  if (!isOpenAt(definition.shape, at) || rest.length === 0) return asFarAsKnown(rest, [...at, first], definition)
+  const names = words.map((_, index) => words.slice(0, index + 1).join("."))
+  const name = names.findLast((one) => partAt(definition.config, [...at, one]) !== undefined) ?? names.at(-2) ?? first
+  return asFarAsKnown(words.slice(name.split(".").length), [...at, name], definition)
 }

@@ -37,6 +37,12 @@ const toolFlags = {
   GOGC: "400",
 }
 
+/** Each file starts servers, which need all cores. */
+const realServers = { globalSetup: "conformance/servers/class-archives.ts", maxWorkers: 1, sequence: { groupOrder: 2 } }
+
+/** A pinned release keeps its bugs, so the gate runs only enough findings to test their tools: on the quorum, groups and replication. */
+const findingsInGate = ["removed-controller", "stale-offset", "unnoticed-truncation"]
+
 const suite = (test: TestProjectInlineConfiguration["test"]): TestProjectInlineConfiguration => ({
   plugins: [compiledImports()],
   test: {
@@ -63,14 +69,13 @@ export default defineConfig({
       { name: "corpus", include: [`${folders}/**/*.corpus.ts`] },
       { name: "engines", include: ["test/engines/*.engines.ts"] },
       { name: "browser", include: ["src/page/**/*.browser.ts"], sequence: { groupOrder: 1 } },
-      // Each file starts servers, which need all cores.
       {
+        ...realServers,
         name: "real",
         include: ["conformance/**/*.real.ts"],
-        globalSetup: "conformance/servers/class-archives.ts",
-        maxWorkers: 1,
-        sequence: { groupOrder: 2 },
+        exclude: [`conformance/findings/**/!(${findingsInGate.join("|")}).real.ts`],
       },
+      { ...realServers, name: "findings", include: ["conformance/findings/**/*.real.ts"] },
     ].map(suite),
   },
 })

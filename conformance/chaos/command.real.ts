@@ -11,7 +11,6 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { listen } from "../../src/wire/listen.ts"
 import { commandWith } from "../clients/install.ts"
 import { libraries } from "../clients/libraries.ts"
-import { kafkajsLostRecord } from "../findings/kafkajs-lost-record.ts"
 import { type ClientBug, clientBugs, commandOf, shows } from "./client-bugs.ts"
 import { mistakes, testMistake } from "./mistakes.ts"
 
@@ -136,15 +135,6 @@ test("only the faulty release of a client shows its bug", async ({ expect }) => 
   )
   expect(runs.map((run) => shows(bug, run))).toEqual([true, false])
 })
-
-test.concurrent.for([false, true])(
-  "kafkajs loses a record on real Kafka only if a response is lost (control: %s)",
-  async (isControl, { expect }) => {
-    expect(await kafkajsLostRecord.reproduce({ release: "kafka-4.4.0", isControl, say() {} })).toMatchObject({
-      isBroken: !isControl,
-    })
-  },
-)
 
 test("a service that exits with code 0 when its port is taken is not blamed", async ({ expect }) => {
   const service = `net.createServer().on("error", () => process.exit(0)).listen(9799, "127.0.0.1", () => import(process.argv[1]))`

@@ -6,8 +6,8 @@ import { jarsOf } from "../../src/real-servers/jars.ts"
 import { javaProgram } from "../../src/real-servers/java.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
+import { KafkaAdmin } from "./admin.ts"
 import type { Finding } from "./finding.ts"
-import { until } from "./groups/group-stage.ts"
 import { oneBroker } from "./one-broker.ts"
 
 /** A short session only saves time. */
@@ -48,11 +48,8 @@ export const backgroundRejoin: Finding = {
     }
 
     try {
-      const topics = ["input", "output"].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }))
-      await until(
-        "the topics",
-        async () => (await cluster.ask(1, "CreateTopics", { topics, timeoutMs: 60_000 })) !== undefined,
-      )
+      const admin = new KafkaAdmin(cluster, 1)
+      for (const topic of ["input", "output"]) await admin.createTopic(topic, [1])
       const a = start("a")
       await a.run("write")
       await a.run("poll")

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
-import { Stage } from "./stage.ts"
+import type { Attempt, Finding, RecordedOutcome } from "./finding.ts"
+import { withFixture } from "./fixture.ts"
 
 /** So many new partitions keep a broker busy for several seconds. It reads no later metadata until it has created them. */
 const manyPartitions = 3000
@@ -14,51 +14,45 @@ const lagMax = 3000
  * A leader uses the controller's answer about its ISR before it knows that `min.insync.replicas` is larger now. So it
  * acknowledges a record that an eligible leader replica lacks.
  */
-async function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
+function reproduce(attempt: Attempt): Promise<RecordedOutcome> {
   // Server 3 never fails, so it is the controller too. It comes first, as its metadata is never late.
   const servers = { brokers: [3, 1, 2], controllers: [3], settings: { "replica.lag.time.max.ms": lagMax } }
-  const stage = await Stage.set(attempt, servers, { admin: 3, columns: ["leader", "epoch", "ISR", "eligible"] })
-  const { cluster, view, history } = stage
-  const { processes } = cluster
-  const client = stage.client()
-  const other = stage.client()
+  return withFixture(attempt, { ...servers, columns: ["leader", "epoch", "ISR", "eligible"] }, async (fixture) => {
+    const { cluster, admin, view } = fixture
+    const { processes } = cluster
+    const client = fixture.client()
+    const other = fixture.client()
 
-  try {
-    await stage.create(view.topic, [1, 2])
-    await stage.setMinIsr(1)
-    await stage.leads(1)
-    await stage.write(client, 1, "r0", "all")
+    await admin.createTopic(view.topic, [1, 2])
+    await admin.setMinIsr(view.topic, 1)
+    await fixture.waitForLeader(1)
+    await fixture.write(client, 1, "r0", "all")
     await waitFor("r0 at broker 2", () => view.log(2)?.includes("r0"))
-    await stage.show("broker 1 leads, and one replica in sync is enough")
+    await fixture.show("broker 1 leads, and one replica in sync is enough")
 
     processes.pause("2")
     await sleep(600) // until its open fetch has ended
     const answer = other.record(1, produce(view.partition, ["r1"], { wait: 60_000 }))
-    if (!attempt.isControl) await stage.create("many", [1], manyPartitions)
-    await stage.setMinIsr(2)
-    await stage.show("broker 2 is paused, and min.insync.replicas becomes 2")
+    if (!attempt.isControl) await admin.requestTopic("many", [1], { partitions: manyPartitions })
+    await admin.setMinIsr(view.topic, 2)
+    await fixture.show("broker 2 is paused, and min.insync.replicas becomes 2")
 
     const outcome = await Promise.race([answer, sleep(8000)])
-    await stage.show(`broker 2 leaves the ISR; r1 is ${outcome?.type === "ok" ? "ACKNOWLEDGED" : "not acknowledged"}`)
+    await fixture.show(`broker 2 leaves the ISR; r1 is ${outcome?.type === "ok" ? "ACKNOWLEDGED" : "not acknowledged"}`)
 
     await processes.kill("1")
     processes.resume("2")
-    await stage.leads(2)
-    await stage.show("broker 1 crashes, so broker 2 is elected")
+    await fixture.waitForLeader(2)
+    await fixture.show("broker 1 crashes, so broker 2 is elected")
 
     cluster.restart(1)
     const areInSync = async () => (await view.state())?.isrNodes.length === 2
     await waitFor("both replicas to be in sync", areInSync, { seconds: 120 })
-    await stage.write(client, 2, "r2", "all")
+    await fixture.write(client, 2, "r2", "all")
     await client.record(2, fetchFrom(view.partition, 0, { final: true }))
-    await stage.show("broker 1 is back")
-    return judged(
-      history,
-      [1, 2].flatMap((broker) => view.logged(broker)),
-    )
-  } finally {
-    await stage.close()
-  }
+    await fixture.show("broker 1 is back")
+    return fixture.judge([1, 2])
+  })
 }
 
 export const earlyAnswer: Finding<RecordedOutcome> = {

@@ -1,7 +1,7 @@
 import { initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { Outcome } from "./finding.ts"
 import type { Story } from "./one-broker.ts"
-import { broker } from "./producer-stage.ts"
+import { broker } from "./producer-steps.ts"
 import { succeeds } from "./scripted-producer.ts"
 
 /** The last epoch that a producer can get. */
@@ -11,16 +11,16 @@ const lastEpoch = 32_766
 export const lastEpochRetry: Story<Outcome> = {
   says: "Real Kafka responds to the retry of an InitProducerId with a fatal error at the last epoch. The retry is made by hand.",
   control: "the same requests at epoch 1, and the retry succeeds",
-  async play(stage, isControl) {
+  async play(steps, isControl) {
     const epoch = isControl ? 1 : lastEpoch - 1
-    const producer = await stage.start("A", "KIP-98")
+    const producer = await steps.start("A", "KIP-98")
     for (let raises = 0; raises < epoch; raises++) await succeeds("a bump", producer.init(broker, { namesEpoch: true }))
-    await stage.step(`A has bumped its epoch to ${epoch}`, { type: "ok" })
+    await steps.step(`A has bumped its epoch to ${epoch}`, { type: "ok" })
 
     const plain = initProducer(producer.instance.transactionalId)
     const raise = () => producer.ask(broker, { ...plain, request: { ...plain.request, ...producer.instance } }, "send")
-    if (!(await stage.step("A asks to bump it once more", raise()))) throw new Error("Kafka rejected the bump.")
-    const isBroken = !(await stage.step("A sends that request again", raise()))
+    if (!(await steps.step("A asks to bump it once more", raise()))) throw new Error("Kafka rejected the bump.")
+    const isBroken = !(await steps.step("A sends that request again", raise()))
     return { isBroken, result: [isBroken ? "violated: the retry fails." : "allowed: the retry succeeds."], logs: [] }
   },
 }

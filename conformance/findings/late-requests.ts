@@ -4,7 +4,7 @@ import { call } from "../../src/wire/recorder/kafka/calls/call.ts"
 import { endTransaction } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { RecordedOutcome } from "./finding.ts"
 import type { Story } from "./one-broker.ts"
-import { broker } from "./producer-stage.ts"
+import { broker } from "./producer-steps.ts"
 import type { Protocol } from "./scripted-producer.ts"
 
 // No network delays a request here. Each run makes the late copy by hand. Nobody would get its answer, so no history shows it.
@@ -13,19 +13,19 @@ import type { Protocol } from "./scripted-producer.ts"
 export const lateMarker: Story<RecordedOutcome> = {
   says: "Real Kafka loses a committed record when a duplicate of an earlier abort marker arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and a leader of 4.2 or later rejects the duplicate",
-  async play(stage, isControl) {
-    const producer = await stage.start("A", isControl ? "KIP-890" : "KIP-98")
+  async play(steps, isControl) {
+    const producer = await steps.start("A", isControl ? "KIP-890" : "KIP-98")
     await producer.begin()
-    await stage.write(producer, "orders", "a1")
-    await stage.end(producer, "abort")
-    const copy = abortMarkerIn(stage.log("orders"), stage.topicName("orders"), producer.protocol)
+    await steps.write(producer, "orders", "a1")
+    await steps.end(producer, "abort")
+    const copy = abortMarkerIn(steps.log("orders"), steps.topicName("orders"), producer.protocol)
 
     await producer.begin()
-    await stage.write(producer, "orders", "a2")
-    await stage.step("a duplicate abort marker arrives", producer.ask(broker, copy, "send"))
-    await stage.write(producer, "payments", "a3")
-    await stage.end(producer, "commit")
-    return stage.judge()
+    await steps.write(producer, "orders", "a2")
+    await steps.step("a duplicate abort marker arrives", producer.ask(broker, copy, "send"))
+    await steps.write(producer, "payments", "a3")
+    await steps.end(producer, "commit")
+    return steps.judge()
   },
 }
 
@@ -33,19 +33,19 @@ export const lateMarker: Story<RecordedOutcome> = {
 export const lateCommit: Story<RecordedOutcome> = {
   says: "Real Kafka shows an aborted record when a duplicate of an earlier commit arrives late. The duplicate is made by hand.",
   control: "the producer follows KIP-890, and the coordinator rejects the duplicate",
-  async play(stage, isControl) {
-    const producer = await stage.start("A", isControl ? "KIP-890" : "KIP-98")
+  async play(steps, isControl) {
+    const producer = await steps.start("A", isControl ? "KIP-890" : "KIP-98")
     await producer.begin()
-    await stage.write(producer, "orders", "a1")
+    await steps.write(producer, "orders", "a1")
     const copy = endTransaction(producer.instance, "commit")
-    await stage.end(producer, "commit")
+    await steps.end(producer, "commit")
 
     await producer.begin()
-    await stage.write(producer, "orders", "a2")
-    await stage.step("a duplicate commit arrives", producer.ask(broker, copy, "send"))
-    await stage.write(producer, "payments", "a3")
-    await stage.end(producer, "abort")
-    return stage.judge()
+    await steps.write(producer, "orders", "a2")
+    await steps.step("a duplicate commit arrives", producer.ask(broker, copy, "send"))
+    await steps.write(producer, "payments", "a3")
+    await steps.end(producer, "abort")
+    return steps.judge()
   },
 }
 

@@ -11,7 +11,7 @@ import { deletedEpoch } from "./compaction/deleted-epoch.ts"
 import { returningKey } from "./compaction/returning-key.ts"
 import { earlyAnswer } from "./early-answer.ts"
 import type { Finding, Outcome, RecordedOutcome } from "./finding.ts"
-import { groupFinding } from "./groups/group-stage.ts"
+import { groupFinding } from "./groups/java-consumers.ts"
 import { groupScripts } from "./groups/scripts.ts"
 import { kafkajsLostRecord } from "./kafkajs-lost-record.ts"
 import { kazooTwoLeaders } from "./kazoo-two-leaders.ts"
@@ -74,7 +74,7 @@ ${says}
 The exit code is 1 if the run violated a property, and 0 if it did not.`
 }
 
-/** `npm run finding -- NAME`. The older findings also have scripts of their own names. */
+/** `npm run finding -- NAME`. */
 await runCommand(async () => {
   const [name = "", ...args] = process.argv.slice(2)
   const finding = findings[name]

@@ -5,7 +5,7 @@ import { afterEvents, beforeEvents } from "../../src/commands/lockstep/reproduce
 import { settingFor } from "../../src/commands/lockstep/reproduce/setting.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
 import { missedEpochWithZooKeeper } from "./missed-epoch-zookeeper.ts"
-import { type StagedFinding, stageFinding } from "./staged.ts"
+import { type StagedFinding, stageFinding } from "./trace-finding.ts"
 
 const firstLeader = 2
 

@@ -1,5 +1,6 @@
 import type { Finding, RecordedOutcome } from "./finding.ts"
-import { MarkerStage, until } from "./marker-stage.ts"
+import { until } from "./fixture.ts"
+import { TwoBrokerTransaction } from "./missing-marker.ts"
 
 /** KAFKA-20734: the coordinator takes a partition that has no leader for deleted, and completes the transaction without its marker. */
 export const offlinePartition: Finding<RecordedOutcome> = {
@@ -7,14 +8,14 @@ export const offlinePartition: Finding<RecordedOutcome> = {
   control: "the same steps, but the commit comes when broker 2 is back, and both records are visible",
   releases: ["kafka-4.4.0", "kafka-4.0.0"],
   reproduce: (attempt) =>
-    MarkerStage.play(attempt, async (stage) => {
-      await stage.stop(2)
-      await until("orders to have no leader", async () => (await stage.view.leaderOf("orders")) === -1)
-      if (!attempt.isControl) await stage.commit()
-      stage.cluster.restart(2)
-      await stage.serves("orders")
-      await stage.show("start broker 2")
-      if (attempt.isControl) await stage.commit()
-      await stage.reaches("CompleteCommit")
+    TwoBrokerTransaction.run(attempt, async (transaction, fixture) => {
+      await transaction.stopBroker(2)
+      await until("orders to have no leader", async () => (await transaction.view.leaderOf("orders")) === -1)
+      if (!attempt.isControl) await transaction.commit()
+      fixture.cluster.restart(2)
+      await transaction.waitUntilOnline("orders")
+      await fixture.show("start broker 2")
+      if (attempt.isControl) await transaction.commit()
+      await transaction.waitForStatus("CompleteCommit")
     }),
 }

@@ -1,13 +1,14 @@
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Settings } from "../../src/real-servers/server-processes.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
-import { ProducerStage } from "./producer-stage.ts"
+import { KafkaFixture } from "./fixture.ts"
+import { ProducerSteps } from "./producer-steps.ts"
 
 /** A finding that needs only one healthy broker, and the producers of one transactional id. */
 export interface Story<Seen extends Outcome> extends Pick<Finding, "says" | "control"> {
   /** What the broker needs beside the usual settings. */
   readonly settings?: Settings
-  readonly play: (stage: ProducerStage, isControl: boolean) => Promise<Seen>
+  readonly play: (steps: ProducerSteps, isControl: boolean) => Promise<Seen>
 }
 
 const usual = {
@@ -25,15 +26,19 @@ export const oneBroker = (
 ): Promise<KafkaCluster> =>
   KafkaCluster.start({ release, classes, brokers: [1], controllers: [1], settings: { ...usual, ...more } })
 
-/** Plays a story. Runs that share a broker need a `suffix` each, for their topics and their transactional id. */
+/** Runs a script. Runs that share a broker need a `suffix` each, for their topics and their transactional id. */
 export async function playAlone<Seen extends Outcome>(
   cluster: KafkaCluster,
   story: Story<Seen>,
   attempt: Pick<Attempt, "isControl" | "say">,
   suffix = "",
 ): Promise<Seen> {
-  const stage = await ProducerStage.set(cluster, attempt, suffix)
-  return story.play(stage, attempt.isControl).finally(() => stage.close())
+  const fixture = new KafkaFixture(cluster, attempt)
+  try {
+    return await story.play(await ProducerSteps.prepare(fixture, suffix), attempt.isControl)
+  } finally {
+    fixture.closeClients()
+  }
 }
 
 export const onOneBroker = <Seen extends Outcome>(story: Story<Seen>): Finding<Seen> => ({

@@ -1,5 +1,5 @@
 import type { Finding, RecordedOutcome } from "./finding.ts"
-import { type StagedFinding, stageFinding } from "./staged.ts"
+import { type StagedFinding, stageFinding } from "./trace-finding.ts"
 
 /**
  * A replica that a reassignment removes stays eligible to lead, although its broker deletes it. If the partition comes back

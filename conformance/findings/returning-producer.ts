@@ -5,25 +5,25 @@ import type { Story } from "./one-broker.ts"
 export const returningProducer: Story<RecordedOutcome> = {
   says: "Real Kafka gives a fenced producer the epoch of its successor, and loses a record that it commits.",
   control: "the successor follows KIP-890 too, and the old producer stays fenced",
-  async play(stage, isControl) {
-    const old = await stage.start("A", "KIP-890")
-    const successor = await stage.start("B", isControl ? "KIP-890" : "KIP-98")
+  async play(steps, isControl) {
+    const old = await steps.start("A", "KIP-890")
+    const successor = await steps.start("B", isControl ? "KIP-890" : "KIP-98")
     await successor.begin()
-    await stage.write(successor, "orders", "b1")
-    await stage.end(successor, "abort")
+    await steps.write(successor, "orders", "b1")
+    await steps.end(successor, "abort")
 
     await old.begin()
-    await stage.write(old, "orders", "a1")
+    await steps.write(old, "orders", "a1")
     // For Java's producer, the refusal of a record only calls for an abort. The refusal of that abort is fatal.
-    if (await stage.end(old, "abort")) {
+    if (await steps.end(old, "abort")) {
       await old.begin()
-      await stage.write(old, "orders", "a2")
-      await stage.write(old, "payments", "a3")
-      await stage.end(old, "commit")
+      await steps.write(old, "orders", "a2")
+      await steps.write(old, "payments", "a3")
+      await steps.end(old, "commit")
     }
 
     await successor.begin()
-    if (await stage.write(successor, "payments", "b2")) await stage.end(successor, "commit")
-    return stage.judge()
+    if (await steps.write(successor, "payments", "b2")) await steps.end(successor, "commit")
+    return steps.judge()
   },
 }

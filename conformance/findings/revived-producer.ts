@@ -1,6 +1,6 @@
 import type { RecordedOutcome } from "./finding.ts"
 import type { Story } from "./one-broker.ts"
-import { broker } from "./producer-stage.ts"
+import { broker } from "./producer-steps.ts"
 
 /** For an id that it has forgotten, the coordinator gives out a new producer id, whatever the request names. */
 export const revivedProducer: Story<RecordedOutcome> = {
@@ -10,20 +10,20 @@ export const revivedProducer: Story<RecordedOutcome> = {
     "transactional.id.expiration.ms": 15_000,
     "transaction.remove.expired.transaction.cleanup.interval.ms": 500,
   },
-  async play(stage, isControl) {
-    const old = await stage.start("A", "KIP-98")
-    const successor = await stage.start("B", "KIP-98")
+  async play(steps, isControl) {
+    const old = await steps.start("A", "KIP-98")
+    const successor = await steps.start("B", "KIP-98")
     await successor.begin()
-    await stage.write(successor, "orders", "b1")
-    await stage.end(successor, "commit")
-    if (!isControl) await stage.expiry()
+    await steps.write(successor, "orders", "b1")
+    await steps.end(successor, "commit")
+    if (!isControl) await steps.expiry()
 
     // Java's producer sends only this request when it aborts after a send that failed inside the client.
-    if (await stage.step("A asks to bump its epoch 0", old.init(broker, { namesEpoch: true }))) {
+    if (await steps.step("A asks to bump its epoch 0", old.init(broker, { namesEpoch: true }))) {
       await old.begin()
-      await stage.write(old, "orders", "a1")
-      await stage.end(old, "commit")
+      await steps.write(old, "orders", "a1")
+      await steps.end(old, "commit")
     }
-    return stage.judge()
+    return steps.judge()
   },
 }

@@ -4,7 +4,8 @@ import type { Listener } from "../../src/wire/listen.ts"
 import type { RelayInterceptor } from "../../src/wire/relay.ts"
 import { startRelay } from "../../src/wire/relay.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
-import { MarkerStage, until } from "./marker-stage.ts"
+import { until } from "./fixture.ts"
+import { TwoBrokerTransaction } from "./missing-marker.ts"
 
 const updateMetadata = 6
 
@@ -53,19 +54,19 @@ export const skippedMarker: Finding<RecordedOutcome> = {
   async reproduce(attempt) {
     const [first, second] = attempt.isControl ? [2, 1] : [1, 2]
     let delayer: Listener | undefined
-    return MarkerStage.play(attempt, async (stage) => {
-      const { cluster } = stage
-      await stage.stop(2)
-      await stage.commit()
-      await stage.stop(1)
+    return TwoBrokerTransaction.run(attempt, async (transaction, fixture) => {
+      const { cluster } = fixture
+      await transaction.stopBroker(2)
+      await transaction.commit()
+      await transaction.stopBroker(1)
 
       delayer = await delayMetadata(cluster)
       cluster.restart(first)
       await cluster.ready([first])
       cluster.restart(second)
       await cluster.ready()
-      await stage.reaches("CompleteCommit")
-      await stage.show(`start broker ${first}, the new controller, and then broker ${second}`)
+      await transaction.waitForStatus("CompleteCommit")
+      await fixture.show(`start broker ${first}, the new controller, and then broker ${second}`)
     }).finally(() => delayer?.close())
   },
 }

@@ -1,15 +1,14 @@
-import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Settings } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import { History } from "../../src/wire/recorder/history.ts"
 import { committed } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { sendOffset } from "../../src/wire/recorder/kafka/calls/transactions.ts"
-import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
+import type { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { type ControllerLink, openControllerLink } from "./controller-link.ts"
 import { type Attempt, type Finding, judged, type RecordedOutcome } from "./finding.ts"
-import { insist } from "./producer-stage.ts"
+import { type KafkaFixture, retryUntilOk, withFixture } from "./fixture.ts"
 import { ScriptedProducer, succeeds } from "./scripted-producer.ts"
 
 /** The old coordinator of the group, and the new one. The new one is also the controller, and leads all other partitions. */
@@ -18,7 +17,8 @@ const current = 2
 
 const group = "shop"
 const offsetsTopic = "__consumer_offsets"
-const [inputs, outputs] = ["orders-0", "payments-0"] as const
+const inputs = "orders-0"
+const outputs = "payments-0"
 
 /** In milliseconds. No request and no session may time out on a busy machine. */
 const patience = 600_000
@@ -43,7 +43,6 @@ export const staleOffset: Finding<RecordedOutcome> = {
   control: "broker 1 keeps its link to the controller, and sends the consumer to the new coordinator",
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
-    const { release, classes } = attempt
     const link = await openControllerLink()
     const adjust = (server: number, all: Settings): Settings => {
       const address = `127.0.0.1:${link.forwardTo(Number(`${all["controller.quorum.voters"]}`.split(":")[1]))}`
@@ -52,29 +51,31 @@ export const staleOffset: Finding<RecordedOutcome> = {
       return { ...all, "advertised.listeners": `${all.listeners}`.replace(/(?<=CONTROLLER:\/\/).*/, address) }
     }
     try {
-      const plan = { release, classes, brokers: [deposed, current], controllers: [current], settings, adjust }
-      const cluster = await KafkaCluster.start(plan)
-      return await steps(cluster, link, attempt).finally(() => cluster.close())
+      const plan = { brokers: [deposed, current], controllers: [current], settings, adjust, admin: current }
+      return await withFixture(attempt, plan, (fixture) => steps(fixture, link, attempt))
     } finally {
       await link.close()
     }
   },
 }
 
-async function steps(cluster: KafkaCluster, link: ControllerLink, attempt: Attempt): Promise<RecordedOutcome> {
-  const { release, isControl, say } = attempt
-  const history = new History("kafka", {}, { release, isControl })
-  const client = new KafkaClient(cluster, history, "consumer")
-  await createTopics(cluster)
+async function steps(
+  fixture: KafkaFixture,
+  link: ControllerLink,
+  { isControl, say }: Attempt,
+): Promise<RecordedOutcome> {
+  const { cluster, admin, history } = fixture
+  const client = fixture.client("consumer")
+  await admin.createTopic(offsetsTopic, [deposed, current])
+  for (const topic of ["__transaction_state", "orders", "payments"]) await admin.createTopic(topic, [current])
   const source = produce(inputs, ["o0", "o1"], { wait: patience })
-  await insist("the inputs", () => client.record(current, source))
+  await retryUntilOk("the inputs", () => client.record(current, source))
   const member = await join(cluster)
   say(`the consumer joins its group at broker ${deposed}, in generation ${member.generationId}`)
 
   if (!isControl) link.cut(deposed)
-  const topics = [{ name: offsetsTopic, partitions: [{ partitionIndex: 0, replicas: [current] }] }]
-  await cluster.ask(current, "AlterPartitionReassignments", { topics, timeoutMs: patience }, { timeout: patience })
-  await insist("the new coordinator", () => client.send(current, committed(group, inputs)))
+  await admin.reassign(offsetsTopic, [current])
+  await retryUntilOk("the new coordinator", () => client.send(current, committed(group, inputs)))
   const heartbeat = async (): Promise<string> =>
     errorName((await cluster.ask(deposed, "Heartbeat", { groupId: group, ...member }))?.errorCode ?? -1)
   if (isControl) await waitFor("broker 1 to resign", async () => (await heartbeat()) === "NOT_COORDINATOR")
@@ -82,11 +83,12 @@ async function steps(cluster: KafkaCluster, link: ControllerLink, attempt: Attem
     `broker ${current} becomes the coordinator, and broker ${deposed} ${isControl ? "learns of it" : "is partitioned from the controller"}`,
   )
 
-  const producer = new ScriptedProducer(new KafkaClient(cluster, history, "producer"), group, "KIP-890")
+  const producer = new ScriptedProducer(fixture.client("producer"), group, "KIP-890")
   await succeeds("the producer", producer.init(current))
   let outputCount = 0
   const handle = async (offset: number, how: "commit" | "abort"): Promise<void> => {
-    const value = `p${++outputCount}`
+    outputCount += 1
+    const value = `p${outputCount}`
     await transact(producer, member, { offset, value }, how)
     say(
       `a transaction writes ${value} for o${offset}, sends the offset ${offset + 1} to broker ${current}, and ${how}s`,
@@ -98,28 +100,10 @@ async function steps(cluster: KafkaCluster, link: ControllerLink, attempt: Attem
   const beat = await heartbeat()
   say(`broker ${deposed} responds to the consumer's heartbeat with ${beat}`)
   const coordinator = beat === "NOT_COORDINATOR" ? current : deposed
-  const { offset } = await insist("the offset", () => client.record(coordinator, committed(group, inputs)))
+  const { offset } = await retryUntilOk("the offset", () => client.record(coordinator, committed(group, inputs)))
   say(`the consumer rewinds: broker ${coordinator} has ${offset < 0 ? "no offset" : `the offset ${offset}`}`)
   for (let next = Math.max(0, offset); next < 2; next++) await handle(next, "commit")
   return judged(history, [await readOutputs(client)])
-}
-
-async function createTopics(cluster: KafkaCluster): Promise<void> {
-  const replicas = {
-    [offsetsTopic]: [deposed, current],
-    __transaction_state: [current],
-    orders: [current],
-    payments: [current],
-  }
-  const topics = Object.entries(replicas).map(([name, brokerIds]) => ({
-    name,
-    numPartitions: -1,
-    replicationFactor: -1,
-    assignments: [{ partitionIndex: 0, brokerIds }],
-  }))
-  const answer = await cluster.ask(current, "CreateTopics", { topics, timeoutMs: patience }, { timeout: patience })
-  if (!answer?.topics.every(({ errorCode }) => errorCode === 0))
-    throw new Error(`Kafka did not create the topics: ${JSON.stringify(answer)}`)
 }
 
 /** Makes the only member of a classic group. The coordinator does not read its subscription or its assignment here. */
@@ -173,6 +157,6 @@ async function readOutputs(client: KafkaClient): Promise<string> {
     const answer = await client.send(current, fetch)
     return answer.type === "ok" && answer.lastStable === answer.highWatermark
   })
-  const { records } = await insist("the outputs", () => client.record(current, fetch))
+  const { records } = await retryUntilOk("the outputs", () => client.record(current, fetch))
   return `read_committed returns ${records.map(([, value]) => value).join(" ")}`
 }

@@ -1,10 +1,11 @@
-import { CoordinatorStage } from "./coordinator-stage.ts"
+import { CoordinatorFailover } from "./coordinator-failover.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
+import { type KafkaFixture, until } from "./fixture.ts"
 import { type ScriptedProducer, succeeds } from "./scripted-producer.ts"
 
 /** Adds the partition and writes the record. Like any producer, it repeats a request after the coordinator has moved. */
-async function write(stage: CoordinatorStage, producer: ScriptedProducer, topic: string, value: string) {
-  const coordinator = () => stage.coordinator
+async function write(failover: CoordinatorFailover, producer: ScriptedProducer, topic: string, value: string) {
+  const coordinator = () => failover.coordinator
   await succeeds(topic, producer.add(coordinator, `${topic}-0`))
   await succeeds(value, producer.produce(1, `${topic}-0`, value))
 }
@@ -13,43 +14,43 @@ async function write(stage: CoordinatorStage, producer: ScriptedProducer, topic:
  * A new coordinator confirms that a partition is in the transaction, by a record that is not committed. The next coordinator lacks
  * that record, so the commit sends no marker to the partition. The next transaction that writes there decides in its place.
  */
-async function steps(stage: CoordinatorStage): Promise<void> {
-  const { view } = stage
-  const producer = stage.producer("producer")
+async function steps(failover: CoordinatorFailover, fixture: KafkaFixture): Promise<void> {
+  const { view } = failover
+  const producer = failover.producer("producer")
   await succeeds("the producer", producer.init(1))
   await producer.begin()
-  await write(stage, producer, "payments", "p1")
-  await stage.show("a transaction writes p1")
+  await write(failover, producer, "payments", "p1")
+  await fixture.show("a transaction writes p1")
 
-  await stage.pauseThird()
-  const written = write(stage, producer, "orders", "o1")
+  await failover.pauseThird()
+  const written = write(failover, producer, "orders", "o1")
   // If a step fails in the meantime, its error is the one to report.
   written.catch(() => {})
-  await stage.until("orders in the state at broker 2", () => view.transactionAt(2)?.topics.includes("orders") === true)
-  await stage.show("it sends o1, which waits until orders is added")
+  await until("orders in the state at broker 2", () => view.transactionAt(2)?.topics.includes("orders") === true)
+  await fixture.show("it sends o1, which waits until orders is added")
 
-  await stage.electSecond()
-  const isConfirmed = await stage.expect(() => view.entriesAt(1, "orders").includes("o1"))
-  await stage.show(`elect broker 2: it ${isConfirmed ? "confirms" : "does not confirm"} that orders is added`)
+  await failover.electSecond()
+  const isConfirmed = await failover.happensSoon(() => view.entriesAt(1, "orders").includes("o1"))
+  await fixture.show(`elect broker 2: it ${isConfirmed ? "confirms" : "does not confirm"} that orders is added`)
 
-  await stage.stopSecond()
-  await stage.resumeThird()
+  await failover.stopSecond()
+  await failover.resumeThird()
   await written
   await succeeds("the commit", producer.end(3, "commit"))
-  await stage.until("the end of the commit", () => view.transactionAt(3)?.status === "CompleteCommit")
-  await stage.show("o1 is acknowledged, and the commit succeeds")
-  await stage.read()
+  await until("the end of the commit", () => view.transactionAt(3)?.status === "CompleteCommit")
+  await fixture.show("o1 is acknowledged, and the commit succeeds")
+  await failover.read()
 
   await producer.begin()
-  await write(stage, producer, "orders", "o2")
+  await write(failover, producer, "orders", "o2")
   await succeeds("the abort", producer.end(3, "abort"))
-  await stage.until("the end of the abort", () => view.transactionAt(3)?.status === "CompleteAbort")
-  await stage.show("the next transaction writes o2, and aborts")
+  await until("the end of the abort", () => view.transactionAt(3)?.status === "CompleteAbort")
+  await fixture.show("the next transaction writes o2, and aborts")
 }
 
 export const unlistedPartition: Finding<RecordedOutcome> = {
   says: "Real Kafka acknowledges a commit, and later aborts one of its records.",
   control: "the same steps, but broker 3 catches up before broker 2 shuts down, and both records are visible",
   releases: ["kafka-4.4.0", "kafka-3.9.1"],
-  reproduce: (attempt) => CoordinatorStage.play(attempt, steps),
+  reproduce: (attempt) => CoordinatorFailover.run(attempt, steps),
 }

@@ -1,12 +1,13 @@
 import { delimiter, join } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
 import { jarsOf } from "../../src/real-servers/jars.ts"
+import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { type Acks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
+import { type KafkaFixture, withFixture } from "./fixture.ts"
 import { PartitionView } from "./partition-view.ts"
-import { Stage } from "./stage.ts"
 
 /** Only `orders` gets the record that is not replicated. */
 type Topic = "orders" | "control"
@@ -28,52 +29,50 @@ export const unnoticedTruncation: Finding<Outcome> = {
 }
 
 /** Returns an outcome for each topic, so that a test needs only one cluster for the run and its control. */
-export async function truncate(attempt: Attempt, topics: readonly [Topic, ...Topic[]]): Promise<readonly Outcome[]> {
-  const stage = await Stage.set(
-    attempt,
-    { brokers: [1, 2, admin], controllers: [admin], settings },
-    { admin, columns: ["leader", "epoch"], viewOf: (cluster, shown) => new PartitionView(cluster, topics[0], shown) },
-  )
-  try {
-    await diverge(stage, topics)
-    await startConsumers(stage, topics)
-    await write(stage, topics, 2, "c")
-    await untilPolled(stage, topics, ["c"])
-    await stage.show("broker 2 is elected cleanly; write c; the consumer reads it")
-    await electUncleanly(stage, topics)
-    for (const value of ["d", "e"]) await write(stage, topics, 1, value)
-    await untilPolled(stage, topics, ["e", exception])
-    await stage.show("stop broker 2; start and elect broker 1; write d and e")
-    return topics.map((topic) => outcomeOf(stage, topic))
-  } finally {
-    await stage.close()
-  }
+export function truncate(attempt: Attempt, topics: readonly [Topic, ...Topic[]]): Promise<readonly Outcome[]> {
+  const plan = { brokers: [1, 2, admin], controllers: [admin], settings }
+  const columns = ["leader", "epoch"] as const
+  const createView = (cluster: KafkaCluster): PartitionView => new PartitionView(cluster, topics[0], columns)
+  return withFixture(attempt, { ...plan, admin, columns, createView }, async (fixture) => {
+    await diverge(fixture, topics)
+    await startConsumers(fixture, topics)
+    await write(fixture, topics, 2, "c")
+    await untilPolled(fixture, topics, ["c"])
+    await fixture.show("broker 2 is elected cleanly; write c; the consumer reads it")
+    await electUncleanly(fixture, topics)
+    for (const value of ["d", "e"]) await write(fixture, topics, 1, value)
+    await untilPolled(fixture, topics, ["e", exception])
+    await fixture.show("stop broker 2; start and elect broker 1; write d and e")
+    return topics.map((topic) => outcomeOf(fixture, topic))
+  })
 }
 
-async function diverge(stage: Stage, topics: readonly Topic[]): Promise<void> {
-  const { processes } = stage.cluster
-  for (const topic of topics) await stage.create(topic, [1, 2])
-  await write(stage, topics, 1, "a")
-  const isReplicated = (topic: Topic): boolean => new PartitionView(stage.cluster, topic, []).log(2)?.length === 1
+async function diverge(fixture: KafkaFixture, topics: readonly Topic[]): Promise<void> {
+  const { processes } = fixture.cluster
+  for (const topic of topics) await fixture.admin.createTopic(topic, [1, 2])
+  await write(fixture, topics, 1, "a")
+  const isReplicated = (topic: Topic): boolean => new PartitionView(fixture.cluster, topic, []).log(2)?.length === 1
   await waitFor("a to be replicated", () => topics.every(isReplicated))
-  await stage.show("write a")
+  await fixture.show("write a")
   processes.pause("2")
   // A fetch that still waits at the leader would replicate the next record.
   await sleep(1500)
-  if (topics.includes("orders")) await write(stage, ["orders"], 1, "b", "1")
+  if (topics.includes("orders")) await write(fixture, ["orders"], 1, "b", "1")
   await processes.kill("1")
   processes.resume("2")
-  await stage.show(`${topics.includes("orders") ? "write b with acks=1 while broker 2 is paused; " : ""}kill broker 1`)
+  await fixture.show(
+    `${topics.includes("orders") ? "write b with acks=1 while broker 2 is paused; " : ""}kill broker 1`,
+  )
 }
 
-async function electUncleanly({ cluster }: Stage, topics: readonly Topic[]): Promise<void> {
+async function electUncleanly(fixture: KafkaFixture, topics: readonly Topic[]): Promise<void> {
+  const { cluster } = fixture
   await cluster.processes.stop("2")
   cluster.restart(1)
   await cluster.ready([1, admin])
   for (const topic of topics) {
-    const topicPartitions = [{ topic, partitions: [0] }]
     await waitFor(`broker 1 to lead ${topic}`, async () => {
-      await cluster.ask(admin, "ElectLeaders", { electionType: 1, topicPartitions, timeoutMs: 2000 })
+      await fixture.admin.requestElection(topic, "unclean")
       return (await new PartitionView(cluster, topic, []).state())?.leaderId === 1
     })
   }
@@ -81,15 +80,15 @@ async function electUncleanly({ cluster }: Stage, topics: readonly Topic[]): Pro
 
 /** Writes a record once. A retry after a timeout could shift the offsets, so the log decides whether to retry. */
 async function write(
-  stage: Stage,
+  fixture: KafkaFixture,
   topics: readonly Topic[],
   broker: number,
   value: string,
   acks: Acks = "all",
 ): Promise<void> {
-  const client = stage.client()
+  const client = fixture.client()
   for (const topic of topics) {
-    const view = new PartitionView(stage.cluster, topic, [])
+    const view = new PartitionView(fixture.cluster, topic, [])
     const isStored = (): boolean => view.log(broker)?.includes(value) === true
     await waitFor(`${value} to be written`, async () => {
       const result = await client.record(broker, produce(view.partition, [value], { acks }))
@@ -99,26 +98,26 @@ async function write(
   }
 }
 
-async function startConsumers({ cluster }: Stage, topics: readonly Topic[]): Promise<void> {
+async function startConsumers({ cluster }: KafkaFixture, topics: readonly Topic[]): Promise<void> {
   const { classpath } = await jarsOf(cluster.plan.release)
   const classes = [cluster.plan.classes ?? [], classpath].flat().join(delimiter)
   const program = [join(packageRoot, "conformance/findings/Readers.java"), `127.0.0.1:${cluster.port(admin)}`]
   cluster.processes.start("consumers", ["-XX:TieredStopAtLevel=1", "-cp", classes, ...program, ...topics])
 }
 
-const polled = ({ cluster }: Stage, topic: Topic): readonly string[] =>
+const polled = ({ cluster }: KafkaFixture, topic: Topic): readonly string[] =>
   cluster.processes.log("consumers").match(new RegExp(`(?<=^polled ${topic} )\\w+$`, "gm")) ?? []
 
-const untilPolled = (stage: Stage, topics: readonly Topic[], anyOf: readonly string[]): Promise<unknown> =>
+const untilPolled = (fixture: KafkaFixture, topics: readonly Topic[], anyOf: readonly string[]): Promise<unknown> =>
   waitFor(
     `the consumer to get ${anyOf.join(" or ")}`,
-    () => topics.every((topic) => polled(stage, topic).some((one) => anyOf.includes(one))),
+    () => topics.every((topic) => polled(fixture, topic).some((one) => anyOf.includes(one))),
     untilStarted,
   )
 
-function outcomeOf(stage: Stage, topic: Topic): Outcome {
-  const seen = polled(stage, topic)
-  const log = new PartitionView(stage.cluster, topic, []).log(1) ?? []
+function outcomeOf(fixture: KafkaFixture, topic: Topic): Outcome {
+  const seen = polled(fixture, topic)
+  const log = new PartitionView(fixture.cluster, topic, []).log(1) ?? []
   const isBroken = !seen.includes(exception) && seen.some((value) => !log.includes(value))
   return {
     isBroken,

@@ -1,6 +1,6 @@
 import type { Attempt, Finding, Outcome } from "../finding.ts"
-import type { Stage } from "../stage.ts"
-import { compareReplicas, eagerCompaction, hasOffset, pauseFollower } from "./compaction-stage.ts"
+import type { KafkaFixture } from "../fixture.ts"
+import { compareReplicas, eagerCompaction, hasOffset, pauseFollower } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
 /** A follower assumes that a leader epoch starts at the first batch that it gets, even if the cleaner has removed earlier ones. */
@@ -8,22 +8,24 @@ export const compactedEpoch: Finding<Outcome> = {
   says: "A replica keeps an uncommitted record, because compaction has removed the start of the next leader epoch.",
   control: "only the control topic, which is not compacted",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (stage) => play(stage, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
 }
 
-async function play(stage: Stage, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
-  const { cluster } = stage
-  const compacted = isControl ? [] : [new KeyedTopic(stage, "compacted")]
-  const topics = [...compacted, new KeyedTopic(stage, "control")]
+async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+  const { cluster } = fixture
+  const compacted = isControl ? [] : [new KeyedTopic(fixture, "compacted")]
+  const topics = [...compacted, new KeyedTopic(fixture, "control")]
   for (const topic of topics)
-    await stage.create(topic.name, [2, 1, 3], 1, compacted.includes(topic) ? eagerCompaction : {})
+    await fixture.admin.createTopic(topic.name, [2, 1, 3], {
+      settings: compacted.includes(topic) ? eagerCompaction : {},
+    })
 
   say("broker 2 leads; write a=1 at offset 0; stop broker 3")
   for (const topic of topics) await topic.write(2, "a=1")
   await cluster.processes.stop("3")
 
   say("write a=uncommitted at offset 1 while broker 1 is paused; kill broker 2")
-  await pauseFollower(stage, 1)
+  await pauseFollower(fixture, 1)
   for (const topic of topics) await topic.write(2, "a=uncommitted", "1")
   await cluster.processes.kill("2")
   cluster.processes.resume("1")

@@ -1,9 +1,9 @@
 import { waitFor } from "../../../src/real-servers/waiting.ts"
 import type { Attempt, Finding, Outcome } from "../finding.ts"
+import type { KafkaFixture } from "../fixture.ts"
 import { batchesAt } from "../partition-view.ts"
 import { succeeds } from "../scripted-producer.ts"
-import type { Stage } from "../stage.ts"
-import { compareReplicas, pauseFollower } from "./compaction-stage.ts"
+import { compareReplicas, pauseFollower } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
 const coordinator = 1
@@ -13,28 +13,28 @@ export const deletedEpoch: Finding<Outcome> = {
   says: "A replica keeps a transaction open, because the start of the next leader epoch was deleted.",
   control: "only the control topic, whose records are not deleted",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (stage) => play(stage, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
 }
 
-async function play(stage: Stage, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
-  const { cluster } = stage
-  const deleted = isControl ? [] : [new KeyedTopic(stage, "deleted")]
-  const topics = [...deleted, new KeyedTopic(stage, "control")]
+async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+  const { cluster } = fixture
+  const deleted = isControl ? [] : [new KeyedTopic(fixture, "deleted")]
+  const topics = [...deleted, new KeyedTopic(fixture, "control")]
   const untilSecondBatch = (broker: number): Promise<unknown> =>
     waitFor(`offset 1 on broker ${broker}`, () =>
       topics.every(({ name }) => batchesAt(cluster, broker, `${name}-0`)?.[1]),
     )
 
   say("broker 2 leads, and broker 3 follows; write a=1 at offset 0")
-  await stage.create("__transaction_state", [coordinator])
+  await fixture.admin.createTopic("__transaction_state", [coordinator])
   for (const topic of topics) {
-    await stage.create(topic.name, [2, 3])
+    await fixture.admin.createTopic(topic.name, [2, 3])
     await succeeds("the producer", topic.producer.init(coordinator))
     await topic.write(2, "a=1")
   }
 
   say("a transaction writes at offset 1 while broker 3 is paused; kill broker 2")
-  await pauseFollower(stage, 3)
+  await pauseFollower(fixture, 3)
   const unacknowledged = Promise.allSettled(topics.map((topic) => topic.writeInTransaction(2, "a=aborted")))
   await untilSecondBatch(2)
   await cluster.processes.kill("2")
@@ -55,7 +55,7 @@ async function play(stage: Stage, { isControl, say }: Attempt): Promise<readonly
   await cluster.ready()
   for (const topic of topics) {
     await topic.untilInSync(2)
-    await stage.reassign([3, 2, 1], topic.name)
+    await fixture.admin.reassign(topic.name, [3, 2, 1])
   }
   return topics
 }

@@ -3,9 +3,9 @@ import { type Answers, only } from "../../../src/wire/kafka/messages.ts"
 import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted, writeBatches } from "../../../src/wire/kafka/records.ts"
 import { type Acks, fetchFrom, type Isolation, offsets, produce } from "../../../src/wire/recorder/kafka/calls/logs.ts"
+import type { KafkaFixture } from "../fixture.ts"
 import { PartitionView } from "../partition-view.ts"
 import { ScriptedProducer, succeeds } from "../scripted-producer.ts"
-import type { Stage } from "../stage.ts"
 
 type Produce = ReturnType<typeof produce>
 type Fetched = Answers["Fetch"]["responses"][number]["partitions"][number]
@@ -17,14 +17,14 @@ const filler = "filler"
 export class KeyedTopic {
   readonly name: string
   readonly producer: ScriptedProducer
-  readonly #stage: Stage
+  readonly #fixture: KafkaFixture
   readonly #view: PartitionView
 
-  constructor(stage: Stage, name: string) {
+  constructor(fixture: KafkaFixture, name: string) {
     this.name = name
-    this.producer = new ScriptedProducer(stage.client(), name, "KIP-890")
-    this.#stage = stage
-    this.#view = new PartitionView(stage.cluster, name, [])
+    this.producer = new ScriptedProducer(fixture.client(), name, "KIP-890")
+    this.#fixture = fixture
+    this.#view = new PartitionView(fixture.cluster, name, [])
   }
 
   write(leader: number, record: string, acks: Acks = "all"): Promise<void> {
@@ -52,8 +52,8 @@ export class KeyedTopic {
   /** A clean election: the broker becomes the preferred leader once it is in the ISR. */
   async elect(broker: number): Promise<void> {
     await this.untilInSync(broker)
-    await this.#stage.reassign([...new Set([broker, ...this.#stage.cluster.plan.brokers])], this.name)
-    await this.#stage.elect(this.name)
+    await this.#fixture.admin.reassign(this.name, [...new Set([broker, ...this.#fixture.cluster.plan.brokers])])
+    await this.#fixture.admin.requestElection(this.name)
     // After an acknowledged write, the high watermark of the new leader is up to date.
     await this.write(broker, `${filler}=0`)
   }
@@ -74,14 +74,14 @@ export class KeyedTopic {
   /** The offset to which this leader makes the followers of epoch 0 truncate. */
   async describeFirstEpoch(leader: number): Promise<string> {
     const topics = [{ topic: this.name, partitions: [{ partition: 0, leaderEpoch: 0 }] }]
-    const response = await this.#stage.cluster.ask(leader, "OffsetForLeaderEpoch", { topics })
+    const response = await this.#fixture.cluster.ask(leader, "OffsetForLeaderEpoch", { topics })
     return `  ${this.name}: epoch 0 ends at offset ${response?.topics[0]?.partitions[0]?.endOffset}, according to broker ${leader}`
   }
 
   async #fetchAll(leader: number, isolation: Isolation, offset = 0): Promise<readonly Fetched[]> {
     const { request } = fetchFrom(this.#view.partition, offset, { isolation })
     const fetched = await waitFor(`broker ${leader} to serve ${this.name}`, async () => {
-      const response = await this.#stage.cluster.ask(leader, "Fetch", request)
+      const response = await this.#fixture.cluster.ask(leader, "Fetch", request)
       return response?.responses[0]?.partitions.find(({ errorCode }) => errorCode === 0)
     })
     const last = readBatches(fetched.records).at(-1)

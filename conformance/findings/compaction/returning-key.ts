@@ -1,8 +1,8 @@
 import { type Batch, isData } from "../../../src/wire/kafka/records/batch.ts"
 import type { Attempt, Finding, Outcome } from "../finding.ts"
+import type { KafkaFixture } from "../fixture.ts"
 import { succeeds } from "../scripted-producer.ts"
-import type { Stage } from "../stage.ts"
-import { compareReplicas, eagerCompaction, hasOffset } from "./compaction-stage.ts"
+import { compareReplicas, eagerCompaction, hasOffset } from "./compare-replicas.ts"
 import { KeyedTopic } from "./keyed-topic.ts"
 
 /** It is also the transaction coordinator. */
@@ -39,7 +39,7 @@ export const returningKey: Finding<Outcome> = {
   says: "A replica that is down for longer than delete.retention.ms misses a tombstone or a transaction marker.",
   control: "only the control topics, whose delete.retention.ms is longer than the outage",
   releases: ["kafka-4.4.0"],
-  reproduce: (attempt) => compareReplicas(attempt, (stage) => play(stage, attempt)),
+  reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
 }
 
 const isCompacted = (log: readonly Batch[]): boolean => !hasOffset(log, 0)
@@ -50,13 +50,13 @@ const hasOnlyValues = (log: readonly Batch[]): boolean =>
 const control = { suffix: "-control", retention: 86_400_000, isClean: isCompacted }
 const shortRetention = { suffix: "", retention: 1000, isClean: hasOnlyValues }
 
-async function play(stage: Stage, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
-  const { cluster } = stage
+async function play(fixture: KafkaFixture, { isControl, say }: Attempt): Promise<readonly KeyedTopic[]> {
+  const { cluster } = fixture
   const runs = (isControl ? [control] : [shortRetention, control]).flatMap(({ suffix, ...variant }) =>
     Object.entries(scripts).map(([name, script]) => ({
       ...variant,
       script,
-      topic: new KeyedTopic(stage, name + suffix),
+      topic: new KeyedTopic(fixture, name + suffix),
     })),
   )
   async function write(phase: keyof Script): Promise<void> {
@@ -66,9 +66,11 @@ async function play(stage: Stage, { isControl, say }: Attempt): Promise<readonly
     for (const { topic } of runs) for (const broker of [2, 3]) await topic.untilInSync(broker)
   }
 
-  await stage.create("__transaction_state", [leader])
+  await fixture.admin.createTopic("__transaction_state", [leader])
   for (const { topic, retention } of runs) {
-    await stage.create(topic.name, [leader, 2, 3], 1, { ...eagerCompaction, "delete.retention.ms": retention })
+    await fixture.admin.createTopic(topic.name, [leader, 2, 3], {
+      settings: { ...eagerCompaction, "delete.retention.ms": retention },
+    })
     await succeeds("the producer", topic.producer.init(leader))
   }
   await write("before")

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { errorName } from "../../../src/wire/kafka/errors.ts"
-import { type GroupScript, type GroupStage, type Member, until } from "./group-stage.ts"
+import { until } from "../fixture.ts"
+import type { GroupScript, JavaConsumerGroup, Member } from "./java-consumers.ts"
 
 const modern = { "group.protocol": "consumer" }
 const classic = { "group.protocol": "classic" }
@@ -19,7 +20,10 @@ const overlap = (...members: readonly Member[]) => soon(() => new Set(ownedBy(me
 const staysUnowned = async (partitions: number, ...members: readonly Member[]) =>
   !(await soon(() => ownedBy(members).length === partitions))
 
-async function startAlone({ start }: GroupStage, ...given: Parameters<GroupStage["start"]>): Promise<Member> {
+async function startAlone(
+  { start }: JavaConsumerGroup,
+  ...given: Parameters<JavaConsumerGroup["start"]>
+): Promise<Member> {
   const member = start(...given)
   await member.owns(2)
   return member
@@ -30,26 +34,26 @@ function stopPolling(member: Member): Promise<unknown> {
   return member.sees("waits poll")
 }
 
-/** Defects of consumer groups, by the names of their entries. The broker and the consumers have their default timeouts. */
+/** Known bugs of consumer groups, by the names of their entries. The broker and the consumers have their default timeouts. */
 export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "two-owners": {
     says: "With KIP-848 and without any fault, two members own one partition.",
     control: "b's first callback ends only after its next heartbeat",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", modern)
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", modern)
       await stopPolling(a)
-      const b = stage.start("b", modern)
+      const b = group.start("b", modern)
       b.set("empty")
       b.set("assigned")
       await b.sees("waits empty")
       await a.close()
       // The group becomes Stable at the heartbeat that gives b both partitions. The next one comes five seconds later.
-      const groups = async () => (await stage.cluster.ask(1, "ListGroups", {}))?.groups ?? []
+      const groups = async () => (await group.cluster.ask(1, "ListGroups", {}))?.groups ?? []
       await until("b's heartbeat", async () =>
-        (await groups()).some((one) => one.groupId === stage.name && one.groupState === "Stable"),
+        (await groups()).some((one) => one.groupId === group.name && one.groupState === "Stable"),
       )
       await sleep(1100)
-      const c = stage.start("c", modern)
+      const c = group.start("c", modern)
       await c.sees("assigned")
       if (isControl) await sleep(8000)
       b.clear("empty")
@@ -59,23 +63,23 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "upgrade-overlap": {
     says: "An upgrade to KIP-848 gives away a partition that a member is still revoking.",
     control: "the newcomer is a classic consumer",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", cooperative)
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", cooperative)
       a.set("revoked")
-      const b = stage.start("b", cooperative)
+      const b = group.start("b", cooperative)
       await a.sees("waits revoked")
-      return overlap(a, b, stage.start("c", isControl ? cooperative : modern))
+      return overlap(a, b, group.start("c", isControl ? cooperative : modern))
     },
   },
   "stranded-partition": {
     says: "After a downgrade to the classic protocol, nobody gets one of the partitions.",
     control: "the static member returns with KIP-848",
-    async play(stage, isControl) {
-      await (await startAlone(stage, "a", modern, instance)).close()
+    async play(group, isControl) {
+      await (await startAlone(group, "a", modern, instance)).close()
       await sleep(1100)
-      const b = stage.start("b", classic)
+      const b = group.start("b", classic)
       await b.sees("assigned")
-      return staysUnowned(2, b, stage.start("c", isControl ? modern : classic, instance))
+      return staysUnowned(2, b, group.start("c", isControl ? modern : classic, instance))
     },
   },
   "early-upgrade": {
@@ -96,11 +100,11 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "fatal-downgrade": {
     says: "The last KIP-848 member fails if it is removed from a group that has classic members.",
     control: "the other member has KIP-848 too",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", modern, instance)
-      await stage.start("b", isControl ? modern : classic).owns(1)
-      await stage.cluster.ask(1, "LeaveGroup", {
-        groupId: stage.name,
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", modern, instance)
+      await group.start("b", isControl ? modern : classic).owns(1)
+      await group.cluster.ask(1, "LeaveGroup", {
+        groupId: group.name,
         members: [{ memberId: "", groupInstanceId: "s" }],
       })
       return soon(() => a.events.includes("failed GroupIdNotFoundException"))
@@ -109,12 +113,12 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "self-fencing": {
     says: "A static KIP-848 member is rejected when it repeats its first heartbeat. The run sends both requests itself.",
     control: "the member is dynamic",
-    async play(stage, isControl) {
-      await startAlone(stage, "a", modern)
-      const member = { groupId: stage.name, memberId: "b", instanceId: isControl ? null : "s", memberEpoch: 0 }
-      const request = { ...member, rebalanceTimeoutMs: 60_000, subscribedTopicNames: [stage.name], topicPartitions: [] }
+    async play(group, isControl) {
+      await startAlone(group, "a", modern)
+      const member = { groupId: group.name, memberId: "b", instanceId: isControl ? null : "s", memberEpoch: 0 }
+      const request = { ...member, rebalanceTimeoutMs: 60_000, subscribedTopicNames: [group.name], topicPartitions: [] }
       const send = async () =>
-        errorName((await stage.cluster.ask(1, "ConsumerGroupHeartbeat", request, { timeout: 60_000 }))?.errorCode ?? -1)
+        errorName((await group.cluster.ask(1, "ConsumerGroupHeartbeat", request, { timeout: 60_000 }))?.errorCode ?? -1)
       return (await send()) === "NONE" && (await send()) === "UNRELEASED_INSTANCE_ID"
     },
   },
@@ -131,22 +135,22 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "downgrade-overlap": {
     says: "A downgrade to the classic protocol gives away a partition that a member still owns.",
     control: "the static member returns with KIP-848",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", cooperative)
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", cooperative)
       await stopPolling(a)
-      const b = stage.start("b", modern, instance)
+      const b = group.start("b", modern, instance)
       await b.sees("assigned")
       await b.close()
-      return overlap(a, stage.start("c", isControl ? modern : cooperative, instance))
+      return overlap(a, group.start("c", isControl ? modern : cooperative, instance))
     },
   },
   "downgrade-fencing": {
     says: "A downgrade to the classic protocol makes a healthy member lose its partitions.",
     control: "that member polls before the downgrade",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", classic)
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", classic)
       if (!isControl) await stopPolling(a)
-      const b = stage.start("b", modern)
+      const b = group.start("b", modern)
       await (isControl ? b.owns(1) : b.sees("assigned"))
       await b.close()
       await sleep(7000)
@@ -157,24 +161,24 @@ export const groupScripts: Readonly<Record<string, GroupScript>> = {
   "forgotten-rebalance": {
     says: "An upgrade to KIP-848 drops the rebalance under way, and nobody gets one of the partitions.",
     control: "the static member returns with the classic protocol",
-    async play(stage, isControl) {
-      const a = await startAlone(stage, "a", classic, instance)
-      const b = stage.start("b", classic)
+    async play(group, isControl) {
+      const a = await startAlone(group, "a", classic, instance)
+      const b = group.start("b", classic)
       await Promise.all([a.owns(1), b.owns(1)])
       await a.close()
       await b.close()
-      return staysUnowned(2, stage.start("c", isControl ? classic : modern, instance))
+      return staysUnowned(2, group.start("c", isControl ? classic : modern, instance))
     },
   },
   "unwatched-partition": {
     says: "Nobody gets a partition that was added while the static leader of a classic group restarted.",
     control: "the partition is added after the restart",
-    async play(stage, isControl) {
-      const topics = [{ name: stage.name, count: 3, assignments: null }]
-      const grow = () => stage.cluster.ask(1, "CreatePartitions", { topics, timeoutMs: 60_000 }, { timeout: 60_000 })
-      await (await startAlone(stage, "a", classic, instance)).close()
+    async play(group, isControl) {
+      const topics = [{ name: group.name, count: 3, assignments: null }]
+      const grow = () => group.cluster.ask(1, "CreatePartitions", { topics, timeoutMs: 60_000 }, { timeout: 60_000 })
+      await (await startAlone(group, "a", classic, instance)).close()
       if (!isControl) await grow().then(() => sleep(3000))
-      const b = stage.start("b", classic, instance)
+      const b = group.start("b", classic, instance)
       await b.sees("assigned")
       if (isControl) await grow()
       return staysUnowned(3, b)

@@ -2,7 +2,7 @@ import { describe, test } from "vitest"
 import { historyOf, judgeHistory } from "../../src/index.ts"
 import { missedEpochTrace } from "./missed-epoch.ts"
 import { removedReplicaTrace } from "./removed-replica.ts"
-import { stageFinding } from "./staged.ts"
+import { stageFinding } from "./trace-finding.ts"
 
 const attempt = { release: "kafka-4.4.0", say: () => {} } as const
 

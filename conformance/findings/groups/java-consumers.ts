@@ -5,9 +5,10 @@ import { jarsOf } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"
 import type { KafkaCluster } from "../../../src/real-servers/kafka-cluster.ts"
 import type { Settings } from "../../../src/real-servers/server-processes.ts"
-import { waitFor } from "../../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
+import { KafkaAdmin } from "../admin.ts"
 import type { Attempt, Finding } from "../finding.ts"
+import { until } from "../fixture.ts"
 import { oneBroker } from "../one-broker.ts"
 
 /** A consumer of Kafka's Java client, with auto commit off. */
@@ -22,7 +23,7 @@ export interface Member {
 }
 
 /** A group and a topic of two partitions, which have the same name. */
-export interface GroupStage {
+export interface JavaConsumerGroup {
   readonly name: string
   readonly cluster: KafkaCluster
   start(name: string, ...settings: readonly Settings[]): Member
@@ -30,14 +31,11 @@ export interface GroupStage {
 
 export interface GroupScript extends Pick<Finding, "says" | "control"> {
   /** Returns whether Kafka has violated the property. */
-  play(stage: GroupStage, isControl: boolean): Promise<boolean>
+  play(group: JavaConsumerGroup, isControl: boolean): Promise<boolean>
 }
 
-export const until = (what: string, isSo: () => boolean | Promise<boolean>): Promise<unknown> =>
-  waitFor(what, isSo, { seconds: 120, pause: 50 })
-
 /** One broker, and one process for the consumers of any number of scripts. That process ends with its input. */
-export async function startGroupStages(attempt: Pick<Attempt, "release" | "classes">) {
+export async function startJavaConsumers(attempt: Pick<Attempt, "release" | "classes">) {
   const cluster = await oneBroker(attempt, {
     "offsets.topic.replication.factor": 1,
     "group.initial.rebalance.delay.ms": 3000,
@@ -48,16 +46,24 @@ export async function startGroupStages(attempt: Pick<Attempt, "release" | "class
     stdio: ["pipe", "pipe", "inherit"],
   })
   const listeners = new Map<string | undefined, (words: readonly string[]) => void>()
-  createInterface(java.stdout).on("line", (line) => listeners.get(line.split(" ")[1])?.(line.split(" ").slice(2)))
+  createInterface(java.stdout).on("line", (line) => {
+    const [, member, ...words] = line.split(" ")
+    listeners.get(member)?.(words)
+  })
 
   function start(group: string, say: Attempt["say"], name: string, settings: readonly Settings[]): Member {
     const owned = new Set<string>()
-    const events = [] as string[]
-    const tell = (command: string): void => void java.stdin.write(`${group}/${name} ${command}\n`)
+    const events: string[] = []
+    function tell(command: string): void {
+      java.stdin.write(`${group}/${name} ${command}\n`)
+    }
     listeners.set(`${group}/${name}`, ([event = "", ...about]) => {
       events.push([event, ...about].join(" "))
       say(`consumer ${name}: ${events.at(-1)}`)
-      for (const partition of about) owned[event === "assigned" ? "add" : "delete"](partition)
+      for (const partition of about) {
+        if (event === "assigned") owned.add(partition)
+        else owned.delete(partition)
+      }
     })
     const usual = {
       "bootstrap.servers": `127.0.0.1:${cluster.port(1)}`,
@@ -66,11 +72,8 @@ export async function startGroupStages(attempt: Pick<Attempt, "release" | "class
       "metadata.max.age.ms": 2000,
     }
     const { topics = group, ...all } = Object.assign(usual, ...settings)
-    tell(
-      `start ${topics} ${Object.entries(all)
-        .map((pair) => pair.join("="))
-        .join(" ")}`,
-    )
+    const pairs = Object.entries(all).map((pair) => pair.join("="))
+    tell(`start ${topics} ${pairs.join(" ")}`)
     const sees = (event: string) => until(`${name}: ${event}`, () => events.some((one) => one.startsWith(event)))
     return {
       owned,
@@ -92,11 +95,7 @@ export async function startGroupStages(attempt: Pick<Attempt, "release" | "class
       name: string,
       { isControl, say }: Pick<Attempt, "isControl" | "say">,
     ): Promise<boolean> {
-      const topics = [{ name, numPartitions: 2, replicationFactor: 1 }]
-      await until(
-        "the topic",
-        async () => (await cluster.ask(1, "CreateTopics", { topics, timeoutMs: 60_000 })) !== undefined,
-      )
+      await new KafkaAdmin(cluster, 1).createTopic(name, [1], { partitions: 2 })
       return script.play(
         { name, cluster, start: (member, ...settings) => start(name, say, member, settings) },
         isControl,
@@ -113,8 +112,8 @@ export const groupFinding = (script: GroupScript): Finding => ({
   ...script,
   releases: ["kafka-4.4.0"],
   async reproduce(attempt) {
-    const stages = await startGroupStages(attempt)
-    const isBroken = await stages.play(script, "orders", attempt).finally(stages.close)
+    const consumers = await startJavaConsumers(attempt)
+    const isBroken = await consumers.play(script, "orders", attempt).finally(consumers.close)
     return { isBroken, logs: [], result: [isBroken ? `Shown: ${script.says}` : "No property was violated."] }
   },
 })

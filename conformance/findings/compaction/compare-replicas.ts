@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Batch } from "../../../src/wire/kafka/records/batch.ts"
 import type { Attempt, Outcome } from "../finding.ts"
-import { Stage } from "../stage.ts"
+import { type KafkaFixture, withFixture } from "../fixture.ts"
 import type { KeyedTopic } from "./keyed-topic.ts"
 
 const brokers = [1, 2, 3]
@@ -21,20 +21,19 @@ export const hasOffset = (log: readonly Batch[], offset: number): boolean =>
   log.some(({ records }) => records.some((record) => record.offset === offset))
 
 /** It waits, because a fetch that is still held by the leader would replicate the next record. */
-export async function pauseFollower({ cluster }: Stage, broker: number): Promise<void> {
+export async function pauseFollower({ cluster }: KafkaFixture, broker: number): Promise<void> {
   cluster.processes.pause(`${broker}`)
   await sleep(2000)
 }
 
-/** Plays steps on three brokers, of which broker 1 is the controller. Then each broker leads in turn, and a consumer reads the topics. */
-export async function compareReplicas(
+/** Runs steps on three brokers, of which broker 1 is the controller. Then each broker leads in turn, and a consumer reads the topics. */
+export function compareReplicas(
   attempt: Attempt,
-  play: (stage: Stage) => Promise<readonly KeyedTopic[]>,
+  play: (fixture: KafkaFixture) => Promise<readonly KeyedTopic[]>,
 ): Promise<Outcome> {
   const plan = { brokers, controllers: [1], settings }
-  const stage = await Stage.set({ ...attempt, say: () => {} }, plan, { admin: 1, columns: [] })
-  try {
-    const rows = await Promise.all((await play(stage)).map(readFromEach))
+  return withFixture(attempt, plan, async (fixture) => {
+    const rows = await Promise.all((await play(fixture)).map(readFromEach))
     const diverged = rows.filter(([, ...reads]) => new Set(reads).size > 1).map(([topic]) => topic)
     const head = ["read_committed, from", ...brokers.map((broker) => `broker ${broker}`)]
     return {
@@ -42,9 +41,7 @@ export async function compareReplicas(
       logs: [head, ...rows].map(line),
       result: [diverged.length > 0 ? `In-sync replicas disagree on: ${diverged.join(", ")}.` : "All replicas agree."],
     }
-  } finally {
-    await stage.close()
-  }
+  })
 }
 
 async function readFromEach(topic: KeyedTopic): Promise<readonly string[]> {

@@ -6,7 +6,7 @@ import type { ServerProcesses } from "../src/real-servers/server-processes.ts"
 import { waitFor } from "../src/real-servers/waiting.ts"
 import type { History } from "../src/wire/recorder/history.ts"
 
-/** `kill` ends a server at once, `stop` in order, and `pause` lets it sleep. */
+/** `kill` ends a server at once, `stop` is a controlled shutdown, and `pause` suspends its process. */
 const kinds = ["kill", "stop", "pause"] as const
 const roles = ["leader", "follower", "controller", "coordinator"] as const
 

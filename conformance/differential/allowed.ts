@@ -22,7 +22,10 @@ export interface Allowed {
   readonly endsRun?: true
 }
 
-const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < 600_000
+/** Longer than any run, and much shorter than the age of the timestamps that clients send. */
+const clockToleranceMs = 600_000
+
+const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < clockToleranceMs
 
 /** What Kafka has returned for the partition of a difference. */
 function batchesAt({ path }: Difference, { response }: Exchange): readonly Batch[] {

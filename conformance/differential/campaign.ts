@@ -47,7 +47,7 @@ export async function compareWithKafka(plan: Plan): Promise<Outcome> {
   const isOver = (): boolean => outcome.requests >= plan.requests || (outcome.findings.size > 0 && !plan.listsAll)
   for (let run = 0; run < plan.requests && !isOver(); run += 1) {
     const subject = subjects[run % subjects.length] as Subject
-    const calls = drawCalls(subject.commands, plan.seed * 100_003 + run, callsMax)
+    const calls = drawCalls(subject.commands, plan.seed * seedStride + run, callsMax)
     const { exchanges, findings } = await play(plan, subject, calls)
     for (const exchange of exchanges) count(outcome, exchange)
     for (const [kind, { calls }] of findings) {
@@ -62,6 +62,12 @@ export async function compareWithKafka(plan: Plan): Promise<Outcome> {
 
 /** Long runs are cheaper, because Kafka takes longer to create a topic than to handle dozens of requests. */
 const callsMax = 90
+
+/** Keeps the runs of neighbouring seeds apart. */
+const seedStride = 100_003
+
+/** Each attempt is a whole run on real Kafka, so shrinking needs a limit. */
+const defaultShrinkRuns = 150
 
 /** One run, on a new served cluster. It returns the first finding of each kind. */
 async function play(
@@ -102,7 +108,7 @@ async function reproduce(
   calls: readonly Call[],
 ): Promise<Finding | undefined> {
   let smallest: Finding | undefined
-  let left = plan.shrinks ?? 150
+  let left = plan.shrinks ?? defaultShrinkRuns
   async function attempt(fewer: readonly Call[]): Promise<readonly Call[] | undefined> {
     const found = (await play(plan, subject, fewer)).findings.get(kind)
     smallest = found ?? smallest

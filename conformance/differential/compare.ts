@@ -7,19 +7,22 @@ import { type Ids, isId } from "./ids.ts"
 
 /** The fields that tell the entries of a list apart. The first that has a value names the entry. */
 const keyFields = [
-  ...[
-    "name",
-    "topic",
-    "topicName",
-    "topicId",
-    "partition",
-    "partitionIndex",
-    "index",
-    "resourceName",
-    "partitionId",
-    "apiKey",
-  ],
-  ...["groupId", "memberId", "transactionalId", "key", "firstOffset", "producerId"],
+  "name",
+  "topic",
+  "topicName",
+  "topicId",
+  "partition",
+  "partitionIndex",
+  "index",
+  "resourceName",
+  "partitionId",
+  "apiKey",
+  "groupId",
+  "memberId",
+  "transactionalId",
+  "key",
+  "firstOffset",
+  "producerId",
 ]
 
 const isStruct = (value: unknown): value is Struct =>
@@ -27,8 +30,8 @@ const isStruct = (value: unknown): value is Struct =>
 
 /** Kafka shuffles the results of DeleteTopics, which can have one name several times. */
 function unshuffled(results: unknown): readonly Struct[] {
-  const rank = ({ errorCode, topicId }: Struct): number => 2 * Number(errorCode) + Number(topicId === uuid.fallback)
-  return (results as Struct[]).toSorted((a, b) => rank(a) - rank(b))
+  const idRank = ({ topicId }: Struct): number => (topicId === uuid.fallback ? 1 : 0)
+  return (results as Struct[]).toSorted((a, b) => Number(a.errorCode) - Number(b.errorCode) || idRank(a) - idRank(b))
 }
 
 /** Compares every field of two responses. `isForeign` tells the names that other runs have left on Kafka. */
@@ -46,7 +49,8 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
       const names = kafka.errorCode === served.errorCode ? Object.keys(kafka) : ["errorCode"]
       return names.flatMap((name) => compare(`${path}.${name}`, name, kafka[name], served[name]))
     }
-    return (isId(field) ? ids.match(kafka, served) : isDeepStrictEqual(kafka, served)) ? [] : [{ path, kafka, served }]
+    const isSame = isId(field) ? ids.match(kafka, served) : isDeepStrictEqual(kafka, served)
+    return isSame ? [] : [{ path, kafka, served }]
   }
 
   function compareLists(path: string, kafka: readonly unknown[], served: readonly unknown[]): Difference[] {

@@ -62,7 +62,8 @@ export async function isTestBroker(port: number, release: Release): Promise<bool
   const kafka = await Connection.open({ host: "127.0.0.1", port }).catch(() => undefined)
   if (kafka === undefined) return false
   const folder = await logDirOf(kafka).finally(() => kafka.close())
-  const isOfRelease = kafka.levelOf("transaction.version") > 0 === (release === "4.4.0")
+  const hasTransactionVersion = kafka.levelOf("transaction.version") > 0
+  const isOfRelease = hasTransactionVersion === (release === "4.4.0")
   return isOfRelease && folder.includes("quorate-servers-")
 }
 

@@ -30,7 +30,8 @@ const schema = z.object({
 })
 
 async function readOptions(): Promise<z.infer<typeof schema>> {
-  const [text, flag] = [{ type: "string" }, { type: "boolean" }] as const
+  const text = { type: "string" } as const
+  const flag = { type: "boolean" } as const
   const options = {
     kafka: text,
     requests: text,
@@ -60,5 +61,5 @@ else {
   const plan = { ...given, release, port, listsAll, subjects: Object.fromEntries(chosen) }
   const outcome = await compareWithKafka(plan).finally(() => kafka?.close())
   process.stdout.write(`${findingsText(outcome)}\n\n${summaryText(outcome)}\n`.trimStart())
-  process.exitCode = Math.min(1, outcome.findings.size)
+  process.exitCode = outcome.findings.size > 0 ? 1 : 0
 }

@@ -107,7 +107,9 @@ export class Pair {
       const connections = this.#idle.pop() ?? (await connect(this.#addresses))
       const kafka = transmit(connections.kafka, exchange)
       const served = transmit(connections.served, { ...exchange, request: this.#ids.translate(request) })
-      const first = Promise.race([kafka, served]).then(() => Object.assign(flight, { isDue: true }))
+      const first = Promise.race([kafka, served]).then(() => {
+        flight.isDue = true
+      })
       const flight: InFlight = { connections, responses: { kafka, served }, first, isDue: false }
       this.exchanges.push(exchange)
       this.#inFlight.set(exchange, flight)

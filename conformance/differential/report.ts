@@ -13,14 +13,15 @@ const shown = (value: unknown): string =>
     .replaceAll(/<Buffer((?: \w\w){8})[^>]+>/g, "<Buffer$1 …>")
     .slice(0, 600)
 
-function exchangeLine({ api, version, request, response, isHeld, differences }: Exchange): string {
-  const errors =
-    response &&
-    (errorsIn(response)
-      .map(({ error }) => error)
-      .join() ||
-      "ok")
-  return `  ${differences.length > 0 ? "✗" : " "} ${api} v${version} ${shown(request)} → ${errors ?? (isHeld ? "held" : "no response")}`
+function formatResponse({ response, isHeld }: Exchange): string {
+  if (response === undefined) return isHeld ? "held" : "no response"
+  const errors = errorsIn(response).map(({ error }) => error)
+  return errors.join() || "ok"
+}
+
+function exchangeLine(exchange: Exchange): string {
+  const { api, version, request, differences } = exchange
+  return `  ${differences.length > 0 ? "✗" : " "} ${api} v${version} ${shown(request)} → ${formatResponse(exchange)}`
 }
 
 function findingText({ difference: { path, kafka, served }, calls, exchanges }: Finding): string {

@@ -81,7 +81,7 @@ export class CoordinatorFailover {
     this.coordinator = 2
   }
 
-  /** Broker 2 shuts down in order, so broker 3 is elected. In the control run, broker 3 first goes on, and catches up. */
+  /** Broker 2 does a controlled shutdown, so broker 3 is elected. In the control run, broker 3 first goes on, and catches up. */
   async stopSecond(): Promise<void> {
     const { cluster } = this.#fixture
     if (this.#attempt.isControl) {

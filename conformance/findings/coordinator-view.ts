@@ -32,7 +32,7 @@ function stateOf(value: Buffer): TransactionState {
 export const topics = ["orders", "payments"] as const
 const widths = [18, 18, 20, 0]
 
-/** How things stand with the only transaction of a cluster: in `__transaction_state`, and in the topics that it writes to. */
+/** The state of the only transaction of a cluster: in `__transaction_state`, and in the topics that it writes to. */
 export class CoordinatorView extends PartitionView {
   readonly #cluster: KafkaCluster
 

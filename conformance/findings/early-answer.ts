@@ -11,7 +11,7 @@ const manyPartitions = 3000
 const lagMax = 3000
 
 /**
- * A leader uses the controller's answer about its ISR before it knows that `min.insync.replicas` is larger now. So it
+ * A leader uses the controller's response about its ISR before it knows that `min.insync.replicas` is larger now. So it
  * acknowledges a record that an eligible leader replica lacks.
  */
 function reproduce(attempt: Attempt): Promise<RecordedOutcome> {

@@ -7,7 +7,7 @@ import type { Story } from "./one-broker.ts"
 import { broker } from "./producer-steps.ts"
 import type { Protocol } from "./scripted-producer.ts"
 
-// No network delays a request here. Each run makes the late copy by hand. Nobody would get its answer, so no history shows it.
+// No network delays a request here. Each run makes the late copy by hand. Nobody would get its response, so no history shows it.
 
 /** With KIP-98, a leader cannot tell the marker of one transaction from that of the next. */
 export const lateMarker: Story<RecordedOutcome> = {

@@ -3,7 +3,7 @@ import type { PartitionView, Request, Round, ServerEvent } from "../../src/comma
 import { columns } from "../../src/support/columns.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 
-/** One step of a story on two brokers and one topic. */
+/** One step of a script on two brokers and one topic. */
 interface Scene {
   readonly says: string
   readonly event: ServerEvent | Request
@@ -11,7 +11,7 @@ interface Scene {
   readonly doesHarm?: true
 }
 
-/** A story after which the controller throws whenever a broker tries to register. */
+/** A script after which the controller throws whenever a broker tries to register. */
 export interface LockOut extends Pick<Finding, "says" | "control"> {
   readonly scenes: readonly Scene[]
   /** A part of the controller's error. */
@@ -25,7 +25,7 @@ export const startBroker2: Scene = { says: "broker 2 starts again", event: { is:
 export const twoBrokers = ({ release, classes }: Pick<Attempt, "release" | "classes">): Promise<RealCluster> =>
   RealCluster.start({ release, mode: "kraft", brokers: 2, quorum: 1 }, { classes, sessionMs: 9000 })
 
-/** Plays a story. A control run has a topic of its own, so the same cluster can go on with the fault. */
+/** Runs a script. A control run has a topic of its own, so the same cluster can go on with the fault. */
 export async function playOn(
   cluster: RealCluster,
   { scenes, error }: LockOut,

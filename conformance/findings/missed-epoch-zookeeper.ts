@@ -8,8 +8,8 @@ import { withFixture } from "./fixture.ts"
 const fetchWait = 1000
 
 /**
- * The missed epoch with ZooKeeper. Its controller sends every epoch to a paused broker, unless it waits for an answer and then
- * loses its office. No staged trace can cause that, so this run is code. All times are Kafka's defaults.
+ * The missed epoch with ZooKeeper. Its controller sends every epoch to a paused broker, unless it waits for a response and then
+ * is replaced. No replayed trace can cause that, so this run is code. All times are Kafka's defaults.
  */
 export function missedEpochWithZooKeeper(attempt: Attempt): Promise<RecordedOutcome> {
   // Broker 4 has no replica. It is the controller, and never fails.
@@ -37,7 +37,7 @@ export function missedEpochWithZooKeeper(attempt: Attempt): Promise<RecordedOutc
     if (!attempt.isControl) {
       processes.pause("2")
       await sleep(fetchWait)
-      // The controller now waits for an answer of broker 2, and holds back what it has for it.
+      // The controller now waits for a response of broker 2, and holds back what it has for it.
       await admin.requestTopic("elsewhere", [4])
     }
     await admin.requestElection(view.topic)

@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.close())
 
-/** `rows` has the cells of each step: what happened, the answer, and the state of the coordinator. */
+/** `rows` has the cells of each step: what happened, the response, and the state of the coordinator. */
 async function play<Seen extends Outcome>(story: Story<Seen>, isControl: boolean) {
   const rows: string[] = []
   const say = (row: string) => rows.push(row.split(/ {2,}/).slice(0, 3).join(" | "))

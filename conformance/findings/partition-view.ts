@@ -25,7 +25,7 @@ export function batchesAt(cluster: KafkaCluster, broker: number, partition: stri
   return existsSync(file) ? readBatches(readFileSync(file)) : undefined
 }
 
-/** How things stand with the only partition of a topic, from outside: metadata, the files of the logs, and what brokers print. */
+/** The state of the only partition of a topic, from outside: metadata, the files of the logs, and what brokers print. */
 export class PartitionView {
   readonly partition: `${string}-0`
   readonly topic: string

@@ -73,7 +73,7 @@ export class ProducerSteps {
     return this.step(`${this.#names.get(producer)} ${how}s`, producer.end(broker, how))
   }
 
-  /** Waits for the answer to a request, and then for the markers of a transaction that it ended. */
+  /** Waits for the response to a request, and then for the markers of a transaction that it ended. */
   async step(what: string, request: Result<unknown> | Promise<Result<unknown>>): Promise<boolean> {
     const answer = await request
     const state = await waitFor("the markers", async () => {

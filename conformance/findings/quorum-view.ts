@@ -3,7 +3,7 @@ import type { QuorumMetadata } from "../../src/wire/kafka/messages.ts"
 
 const metadataLog = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }
 
-/** How things stand with the controllers' quorum, from outside: what its leader answers, and what controllers print. */
+/** The state of the controllers' quorum, from outside: what its leader answers, and what controllers print. */
 export class QuorumView {
   readonly #cluster: KafkaCluster
   readonly #controllers: readonly number[]

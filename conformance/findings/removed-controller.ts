@@ -43,7 +43,7 @@ async function reproduce({ release, isControl, classes, say }: Attempt): Promise
     await show(`controller ${other} is paused`)
 
     if (!isControl) {
-      // No answer is awaited, because none comes before the other one has the record.
+      // No response is awaited, because none comes before the other one has the record.
       const removed = { clusterId: null, voterId: leader, voterDirectoryId: cluster.disk(leader) }
       void cluster.ask(leader, "RemoveRaftVoter", removed)
       await waitFor(`controller ${leader} to append its removal`, () => !view.voters(leader).includes(`${leader}`), {

@@ -17,7 +17,7 @@ export type Protocol = "KIP-98" | "KIP-890"
 /** A broker, or a function that names one for each attempt. */
 type Target = number | (() => number)
 
-/** In milliseconds. No answer may be missed, and no transaction may time out, because the machine is busy. */
+/** In milliseconds. No response may be missed, and no transaction may time out, because the machine is busy. */
 const patience = { request: 120_000, transaction: 900_000 }
 
 /** After these errors, Java's producer sends the request again. */
@@ -33,7 +33,7 @@ const passing = [
 
 /**
  * One instance of a transactional producer, of which a run names each request and the broker that gets it. It keeps its epoch and
- * its sequences as Java's producer does. Each method waits until the broker is ready for the request, and returns the answer.
+ * its sequences as Java's producer does. Each method waits until the broker is ready for the request, and returns the response.
  */
 export class ScriptedProducer {
   readonly client: KafkaClient
@@ -63,7 +63,7 @@ export class ScriptedProducer {
     return answer
   }
 
-  /** Only the history hears of it: Kafka has no such request. */
+  /** Only the history records it: Kafka has no such request. */
   async begin(): Promise<void> {
     await this.client.recordWork("begin", {}, async () => ({ type: "ok" }))
   }
@@ -115,7 +115,7 @@ export class ScriptedProducer {
   }
 }
 
-/** Throws unless a step that only prepares the scene succeeded. */
+/** Throws unless a step that only prepares the run succeeded. */
 export async function succeeds(what: string, answer: Promise<Result<unknown>>): Promise<void> {
   const outcome = await answer
   if (outcome.type !== "ok") throw new Error(`Kafka rejected ${what}: ${outcome.error}`)

@@ -23,13 +23,13 @@ export interface StagedFinding {
   readonly control: (trace: Trace, plan: Plan) => Pick<Plan, "cues"> & Pick<RealOptions, "features">
 }
 
-/** `staged` is the answer that `quorate replay --real` gives. */
+/** Includes the result of `quorate replay --real`. */
 export type StagedOutcome = RecordedOutcome & { readonly staged: Staged }
 
 /** Stands for the starts after the plan. The sessions must be short enough for them. */
 const restart: Cue = { step: null, move: { server: { is: "start", role: "broker", id: 1 } } }
 
-/** Stages a trace as `quorate replay --real` does. Then all brokers return, and `judge` decides by what the clients saw. */
+/** Reproduces a trace as `quorate replay --real` does. Then all brokers return, and `judge` decides by what the clients saw. */
 export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<StagedOutcome> {
   const { release, isControl, classes, say } = attempt
   const trace = readTrace(join(packageRoot, "traces/real", `${finding.name}.yaml`), systems)

@@ -17,7 +17,7 @@ const namesOrIds: readonly Api[] = ["Metadata", "DeleteTopics"]
 
 /** A server on loopback that stands in for one real broker, and lets hooks change what passes. */
 export class Filter {
-  /** Mistakes of hooks. */
+  /** Errors that hooks have thrown. */
   readonly errors: unknown[] = []
   readonly #broker: Address
   readonly #hooks: Hooks

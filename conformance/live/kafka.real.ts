@@ -6,7 +6,7 @@ import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { folderOf } from "../servers/other-brokers.ts"
 import { startHealthyKafka } from "./healthy-kafka.ts"
 
-/** The other suites keep all cores busy, so an answer may take long. */
+/** The other suites keep all cores busy, so a response may take long. */
 const timeout = 60
 
 const clean = { divergences: [], leftovers: [] }

@@ -15,13 +15,13 @@ export type Answer<A extends Api> = Editable<Answers[A]>
 export interface Passing<A extends Api> {
   readonly version: number
   readonly request: Request<A>
-  /** Sends the request to the broker as it is now. With acks=0, the answer is empty. */
+  /** Sends the request to the broker as it is now. With acks=0, the response is empty. */
   forward(): Promise<Answer<A>>
   /** Sends another request to the broker, in the newest version that names topics. */
   ask<Other extends Api>(api: Other, request: Requests[Other]): Promise<Answer<Other>>
   /** The connection of the client. */
   readonly socket: Socket
-  /** An answer to this request as it lies on the wire, with its length and its id. */
+  /** A response to this request as it lies on the wire, with its length and its id. */
   bytesOf(answer: Sparse<Answers[A]>): Buffer
 }
 
@@ -41,7 +41,7 @@ export interface WrongServer {
   readonly wrong: string
   /** The features whose runs show it. By default that of the rule. */
   readonly features?: readonly string[]
-  /** Matches the last answer in the report, if the rule can fail for other reasons too. */
+  /** Matches the last response in the report, if the rule can fail for other reasons too. */
   readonly shows?: RegExp
   /** Called once for each test, so it can make state for the hooks. All runs of a test share it, so keep it by topic or group. */
   hooks(): Hooks

@@ -14,7 +14,7 @@ export class Session<T extends Types> {
   /** Each symptom is shrunk once. */
   readonly #symptoms = new Set<string>()
   #differs = false
-  #brokeOff = false
+  #wasAborted = false
 
   constructor(examination: Examination<T>, print: (line: string) => void) {
     this.#examination = examination
@@ -49,7 +49,8 @@ export class Session<T extends Types> {
   finish(): number {
     if (this.#comparisons.length > 0)
       this.#print(["", ...this.#examination.subject.report(this.#comparisons)].join("\n"))
-    return this.#differs ? 1 : this.#brokeOff ? 2 : 0
+    if (this.#differs) return 1
+    return this.#wasAborted ? 2 : 0
   }
 
   async #runAgain(tape: TapeOf<T>, differences: readonly DifferenceOf<T>[], name: string): Promise<void> {
@@ -83,13 +84,13 @@ export class Session<T extends Types> {
     writeFileSync(`${name}.jsonl`, this.#examination.subject.text(tape))
   }
 
-  /** Trouble with real servers ends only the work on one recording. */
+  /** A failure of real servers ends only the work on one recording. */
   async #onServers(name: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work()
     } catch (error) {
       if (error instanceof QuorateError && error.code === "USAGE") throw error
-      this.#brokeOff = true
+      this.#wasAborted = true
       this.#print(`${name}.jsonl: a run was aborted. ${error}`)
     }
   }

@@ -35,7 +35,8 @@ export async function shrink<Move>(
       if (candidate.length < best.length) await improves(candidate)
     }
   }
-  for (let isShorter = true; isShorter; ) isShorter = await improves(best)
+  let isShorter = true
+  while (isShorter) isShorter = await improves(best)
   return best
 }
 

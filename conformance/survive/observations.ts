@@ -24,7 +24,7 @@ export async function eventually<Result>(attempt: () => Promise<Result>): Promis
   }
 }
 
-/** Answers that follow from the metadata alone, so they stay until it changes. A slow cluster gives other answers, or none. */
+/** Answers that follow from the metadata alone, so they stay until it changes. A slow cluster gives other responses, or none. */
 const refusal =
   /^FindCoordinator: COORDINATOR_NOT_AVAILABLE$|: (LEADER_NOT_AVAILABLE|NOT_ENOUGH_REPLICAS|INVALID_REPLICATION_FACTOR)$/
 

@@ -8,11 +8,12 @@ export const keyPassword = "key-secret"
  * key, and signs itself for 127.0.0.1.
  */
 export function makeStores(folder: string): void {
-  const keytool = (command: string): void =>
-    void execFileSync("keytool", `-J-XX:TieredStopAtLevel=1 ${command} -noprompt`.split(" "), {
+  function keytool(command: string): void {
+    execFileSync("keytool", `-J-XX:TieredStopAtLevel=1 ${command} -noprompt`.split(" "), {
       cwd: folder,
       stdio: "pipe",
     })
+  }
   const store = (name: string): string => `-keystore ${name} -storepass ${storePassword}`
   const copy = `-importkeystore -srckeystore all.p12 -srcstorepass ${storePassword} -srcalias client -deststorepass ${storePassword}`
   keytool(`-genkeypair -alias server -keyalg EC -dname CN=server -ext san=ip:127.0.0.1 ${store("server.p12")}`)

@@ -16,7 +16,9 @@ export interface Jars {
 /** The jars of a release, from Maven Central. They are downloaded once, and `say` gets a line before that. */
 export async function jarsOf(
   release: Release,
-  say = (line: string): void => void process.stderr.write(`${line}\n`),
+  say = (line: string): void => {
+    process.stderr.write(`${line}\n`)
+  },
 ): Promise<Jars> {
   const [, product, version] = /^(kafka|zookeeper)-(\d+\.\d+\.\d+)$/.exec(release) ?? []
   if (product === undefined || version === undefined)

@@ -7,7 +7,7 @@ export type Release = KafkaRelease | `zookeeper-${string}`
 
 export type KafkaMode = "kraft" | "zookeeper"
 
-/** The first part of a version, and the second: 3.9.1 is on the line 309. */
+/** The major and minor version as one comparable number: 309 for 3.9.1. */
 export function lineOf(release: string): number {
   const [, major, minor] = /^kafka-(\d)\.(\d{1,2})\.\d{1,2}$/.exec(release) ?? []
   return Number(major) * 100 + Number(minor)
@@ -16,7 +16,10 @@ export function lineOf(release: string): number {
 /** The modes in which a release of Kafka can run here. Java 17 needs 3.1, KRaft is stable since 3.3, and 4.0 has no ZooKeeper. */
 export function modesOf(release: string): readonly KafkaMode[] {
   const line = lineOf(release)
-  return [...(line >= 303 ? (["kraft"] as const) : []), ...(line >= 301 && line < 400 ? (["zookeeper"] as const) : [])]
+  const modes: KafkaMode[] = []
+  if (line >= 303) modes.push("kraft")
+  if (line >= 301 && line < 400) modes.push("zookeeper")
+  return modes
 }
 
 /** Throws unless the release can run in this mode. */

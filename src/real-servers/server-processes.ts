@@ -138,7 +138,7 @@ export class ServerProcesses {
     return this.#end(name, "SIGKILL")
   }
 
-  /** Lets a server shut down in order. */
+  /** Shuts a server down gracefully. */
   stop(name: string): Promise<void> {
     return this.#end(name, "SIGTERM")
   }

@@ -4,14 +4,16 @@ import { setTimeout as sleep } from "node:timers/promises"
 export const untilStarted = { seconds: 170, pause: 200 }
 
 /** Polls until the result is neither undefined nor false. */
-export async function waitFor<Answer>(
+export async function waitFor<Value>(
   what: string,
-  ask: () => Promise<Answer | undefined | false> | Answer | undefined | false,
+  poll: () => Promise<Value | undefined | false> | Value | undefined | false,
   { seconds = 60, pause = 50 } = {},
-): Promise<Answer> {
-  for (const end = performance.now() + seconds * 1000; performance.now() < end; await sleep(pause)) {
-    const answer = await ask()
-    if (answer !== undefined && answer !== false) return answer
+): Promise<Value> {
+  const deadline = performance.now() + seconds * 1000
+  while (performance.now() < deadline) {
+    const value = await poll()
+    if (value !== undefined && value !== false) return value
+    await sleep(pause)
   }
   throw new Error(`Timed out after ${seconds} seconds waiting for ${what}.`)
 }

@@ -98,7 +98,9 @@ const metadata = step(
   },
   async (run: Topics, { references, ...rest }) => {
     const topics = references?.map((one) => referenceOf(run, one)) ?? null
-    const min = topics?.some(({ name }) => name === null) ? 10 : Number(topics === null)
+    // A null list needs version 1, and a topic without a name needs version 10.
+    let min = topics === null ? 1 : 0
+    if (topics?.some(({ name }) => name === null)) min = 10
     // An entry without a name makes Kafka 3.9 fail halfway, and it then never creates the request's other topics.
     const allowAutoTopicCreation = rest.allowAutoTopicCreation && !references?.some(({ by }) => by === "neither")
     remember(run, (await run.pair.call("Metadata", { topics, ...rest, allowAutoTopicCreation }, { min }))?.topics)

@@ -2,7 +2,7 @@ import { errorCode } from "../../../src/wire/kafka/errors.ts"
 import { type Answer, editAnswer, editRequest, type Hooks, type WrongServer } from "../wrong-server.ts"
 import { recode } from "./recode.ts"
 
-/** The hooks of a server that changes each successful answer to a join. */
+/** The hooks of a server that changes each successful response to a join. */
 const joining = (change: (answer: Answer<"JoinGroup">) => object) => (): Hooks => ({
   JoinGroup: editAnswer((answer) => answer.errorCode === 0 && Object.assign(answer, change(answer))),
 })

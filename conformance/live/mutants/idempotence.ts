@@ -4,7 +4,7 @@ import { afterWrite, misnaming, type NumberedWrite, overlooking, refuse, writeAn
 
 const outOfOrder = "OUT_OF_ORDER_SEQUENCE_NUMBER"
 
-/** Edits the answers to batches that the broker has accepted. `before` holds those that it accepted earlier under the same key. */
+/** Edits the responses to batches that the broker has accepted. `before` holds those that it accepted earlier under the same key. */
 function afterAccepted(edit: (write: NumberedWrite, before: readonly NumberedWrite[]) => unknown): Hooks {
   const accepted = new Map<string, readonly NumberedWrite[]>()
   return afterWrite((write) => {

@@ -28,7 +28,8 @@ export const wrongMetadata: readonly WrongServer[] = [
       let answers = 0
       return {
         Metadata: editAnswer((answer, { version }) => {
-          const id = ++answers
+          answers += 1
+          const id = answers
           if (isOld(version))
             for (const part of described(answer))
               Object.assign(part, { leaderId: id, isrNodes: [id], replicaNodes: [id] })

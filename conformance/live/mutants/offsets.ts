@@ -7,7 +7,7 @@ const latest = -1
 const earliest = -2
 const largestTime = -3
 
-/** Changes the answers to those requests whose time passes a test. */
+/** Changes the responses to those requests whose time passes a test. */
 const withOffsets = (isMeant: (time: number) => boolean, change: (part: Part) => Partial<Part>) => (): Hooks => ({
   ListOffsets: editAnswer((answer, { request }) => {
     if (sought(request).every(({ timestamp }) => isMeant(timestamp)))

@@ -11,7 +11,7 @@ function unanswering(wrong: string, shows: RegExp, hooks: Hooks): WrongServer {
   return { rule, features, wrong, shows, hooks: () => hooks }
 }
 
-/** A hook that sends other bytes in place of the right answer, its length and its id. */
+/** A hook that sends other bytes in place of the right response, its length and its id. */
 function editBytes<A extends Api>(edit: (bytes: Buffer) => Buffer): Hook<A> {
   return async ({ forward, bytesOf }) => edit(bytesOf((await forward()) as never))
 }

@@ -27,7 +27,11 @@ function withOldRecords(): Hooks {
   const returned = new Set<string>()
   return {
     CreateTopics: editAnswer(({ topics }) => {
-      for (const { name, errorCode } of topics) if (errorCode === 0) (used.has(name) ? returned : used).add(name)
+      for (const { name, errorCode } of topics) {
+        if (errorCode !== 0) continue
+        if (used.has(name)) returned.add(name)
+        else used.add(name)
+      }
     }),
     Fetch: editRequest(async ({ topics }, { ask }) => {
       const partitionData = [{ index: 0, records: writeBatch(["old"]) }]

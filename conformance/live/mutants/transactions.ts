@@ -4,7 +4,7 @@ import { afterWrite, endingWith, misnaming, overlooking, refuse } from "./produc
 
 const invalidState = { errorCode: errorCode("INVALID_TXN_STATE") }
 
-/** Edits the answer to an end that follows an end with the same epoch, with no partition or group added in between. */
+/** Edits the response to an end that follows an end with the same epoch, with no partition or group added in between. */
 function afterRepeatedEnd(edit: (answer: Answer<"EndTxn">) => unknown): Hooks {
   const ended = new Map<string, number>()
   const begin = ({ transactionalId }: { readonly transactionalId: string }): boolean => ended.delete(transactionalId)

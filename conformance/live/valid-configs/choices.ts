@@ -17,5 +17,8 @@ export const someOf = (choices: readonly Choice[], times: number): fc.Arbitrary<
     )
     .map((parts) => Object.assign({}, ...parts))
 
+/** Knuth's multiplicative hash, which spreads consecutive seeds. */
+const seedMultiplier = 2_654_435_761
+
 export const drawn = <Value>(arbitrary: fc.Arbitrary<Value>, seed: number): Value =>
-  fc.sample(arbitrary, { seed: Math.imul(seed, 2_654_435_761), numRuns: 2, unbiased: true })[1] as Value
+  fc.sample(arbitrary, { seed: Math.imul(seed, seedMultiplier), numRuns: 2, unbiased: true })[1] as Value

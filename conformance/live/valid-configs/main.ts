@@ -55,4 +55,4 @@ say(
     ? `No finding in ${count} of ${count}.`
     : `Seeds with a finding or an error: ${failed.join(", ")}`,
 )
-process.exitCode = Math.min(1, failed.length)
+process.exitCode = failed.length > 0 ? 1 : 0

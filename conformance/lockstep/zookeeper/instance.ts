@@ -54,11 +54,8 @@ export class EnsembleInstance {
   play({ server, write }: EnsembleMove): EnsembleRound {
     if (write !== undefined) {
       const result = this.#call(write.at, { op: "create", path: `/${write.record}`, data: null })?.results[0]
-      return {
-        write,
-        answer: result === undefined ? "NotServing" : result.ok ? "Ok" : result.error,
-        serving: this.#read(),
-      }
+      if (result === undefined) return { write, answer: "NotServing", serving: this.#read() }
+      return { write, answer: result.ok ? "Ok" : result.error, serving: this.#read() }
     }
     invariant(server, "a move is a write or an event of a server")
     const action = server.is === "kill" ? "CrashServer" : "RestartServer"
@@ -93,7 +90,7 @@ export class EnsembleInstance {
     return incoming?.kind === "reply" ? incoming : undefined
   }
 
-  /** The client does something, the servers come to rest, and the client receives their answer. */
+  /** The client does something, the servers come to rest, and the client receives their response. */
   #exchange(send: (draft: ZooKeeperDraft) => void): Incoming | undefined {
     this.#settle(changed(this.#state, send))
     if (!hasIncoming(this.#state, client)) return undefined

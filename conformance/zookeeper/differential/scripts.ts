@@ -9,7 +9,8 @@ export type Paths = Readonly<Record<"root" | "a" | "b" | "deep", string>>
 
 type Script = (client: Client, paths: Paths, server: Transcript) => Promise<unknown>
 
-const [ephemeral, sequential] = [true, true] as const
+const ephemeral = true
+const sequential = true
 const persistent = 0
 const recursive = 1
 const container = 4

@@ -16,6 +16,9 @@ export interface Client {
   send(...steps: readonly (Operation | RawRequest)[]): Promise<Reply | undefined>
 }
 
+/** Longer than any script runs. */
+const recentMs = 600_000
+
 /** What one server tells its clients, as lines that are equal for servers that behave alike. */
 export class Transcript {
   readonly lines: string[] = []
@@ -70,8 +73,11 @@ export class Transcript {
 
   #comparable(key: string, value: unknown): unknown {
     if (key === "zxid") return undefined
-    if (/zxid|Owner/.test(key)) return [...this.#ids.add(String(value))].indexOf(String(value))
-    if (/^[cm]time/.test(key)) return Math.abs(Date.now() - Number(value)) < 600_000 ? "recent" : value
+    if (/zxid|Owner/.test(key)) {
+      this.#ids.add(String(value))
+      return [...this.#ids].indexOf(String(value))
+    }
+    if (/^[cm]time/.test(key)) return Math.abs(Date.now() - Number(value)) < recentMs ? "recent" : value
     return value
   }
 }

@@ -16,6 +16,7 @@ import {
   isTargetDue,
   membershipOf,
   type Run,
+  readJoinResponses,
   senderChoices,
   senderOf,
 } from "./clients.ts"
@@ -163,7 +164,7 @@ export const rebalance = step(
     for (const client of clients) {
       if (!client.join?.isHeld) await sendJoin(run, client)
       const needsId = client.join?.response?.errorCode === errorCode("MEMBER_ID_REQUIRED")
-      clientsOf(run)
+      readJoinResponses(run)
       if (needsId) await sendJoin(run, client)
     }
     for (const client of clientsOf(run)) if (syncs && clients.includes(client)) await sendSync(run, client)

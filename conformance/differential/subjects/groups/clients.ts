@@ -46,8 +46,8 @@ export const runWith =
     clients: roles.map((role) => ({ ...role, memberId: "", epoch: -1, owned: [] })),
   })
 
-/** The consumers of a protocol, once they have read the responses to their held requests. */
-export function clientsOf(run: Run, protocol?: Role["protocol"]): readonly Client[] {
+/** Updates each consumer whose held JoinGroup has got its response. */
+export function readJoinResponses(run: Run): void {
   for (const client of run.clients) {
     const response = client.join?.response
     if (response === undefined) continue
@@ -59,6 +59,11 @@ export function clientsOf(run: Run, protocol?: Role["protocol"]): readonly Clien
     Object.assign(client, { epoch: response.generationId, joined: response })
     run.leader = response.leader
   }
+}
+
+/** The consumers of a protocol, once they have read their responses. */
+export function clientsOf(run: Run, protocol?: Role["protocol"]): readonly Client[] {
+  readJoinResponses(run)
   return run.clients.filter((one) => one.protocol === (protocol ?? one.protocol))
 }
 
@@ -151,10 +156,14 @@ export async function electsAtRandom(run: Run, leaving: readonly Identity[], suc
   return successors === 0 && members.length > 2 && !others.some(({ memberId }) => memberId === run.leader)
 }
 
+/** About a second in all, because a real difference uses up every try. */
+const polling = { tries: 500, pauseMs: 2 }
+
 /** Waits for work that Kafka does in another thread. If it never agrees with the served cluster, later requests show that. */
 export async function awaitKafka({ pair }: Run, read: (server: Connection) => Promise<unknown>): Promise<void> {
   const served = await read(pair.aside.served)
-  for (let tries = 0; tries < 500 && (await read(pair.aside.kafka)) !== served; tries += 1) await sleep(2)
+  for (let tries = 0; tries < polling.tries && (await read(pair.aside.kafka)) !== served; tries += 1)
+    await sleep(polling.pauseMs)
 }
 
 /** A newcomer without topics must wait then, because Kafka 4.4.0 computes that target as if all members had the same topics. */

@@ -32,9 +32,9 @@ const replaceable: System = {
   },
 }
 
-function searchWith(rules: object, keys = {}) {
+function searchWith(rules: object, keys = {}, options = {}) {
   const document = parseText(storeText(keys), "store.yaml")
-  return search(scenarioOf(document, [extendSystem(replaceable, { rules })], [], storeRoot()))
+  return search(scenarioOf(document, [extendSystem(replaceable, { rules })], [], storeRoot()), options)
 }
 
 test("a known bug does not excuse a violation that also needs the user's rule", () => {
@@ -47,4 +47,12 @@ test("a known bug does not excuse a violation that also needs the user's rule", 
 
 test("a known bug stays excused if the user's rule only moves it to another node", () => {
   expect(searchWith({ elect: () => 2 })).toMatchObject({ verdict: "passed", knownDefects: [{ id: "forgotten-epoch" }] })
+})
+
+test("the same holds for a property that a test adds", () => {
+  const properties = store.properties({}).flatMap((one) => (one.name === "epochs-stay" ? { ...one, name: "mine" } : []))
+  expect(searchWith({ elect: () => 2 }, { properties: ["values-stay"] }, { properties })).toMatchObject({
+    verdict: "passed",
+    knownDefects: [{ id: "forgotten-epoch" }],
+  })
 })

@@ -61,11 +61,14 @@ function withProperties(caller: string, scenario: Scenario, added: readonly Prop
       `${caller}: the built-in property ${shadowed.name} is made anew for each cluster. Select it with defineScenario({ properties: ["${shadowed.name}"] }), or rename yours`,
     )
   const { extension } = base
+  // A control with the original rules takes the user's properties from the extension.
+  const usersProperties = [
+    ...(extension?.properties.filter((one) => scenario.properties.includes(one)) ?? []),
+    ...own.filter(({ name }) => builtIn.every((one) => one.name !== name)),
+  ]
   const system: System = {
     ...base,
-    ...(extension && {
-      extension: { ...extension, properties: extension.properties.filter((one) => scenario.properties.includes(one)) },
-    }),
+    ...(extension && { extension: { ...extension, properties: usersProperties } }),
     properties: (one) => [...base.properties(one).filter((property) => !isShadowed(property)), ...own],
     unpromised: (one) => base.unpromised?.(one).filter((property) => !isShadowed(property)) ?? [],
   }

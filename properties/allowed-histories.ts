@@ -6,6 +6,9 @@ import { type Events, newEventReader } from "../src/oracle/history/read/event-re
 import type { HistoryEvent, Line } from "../src/oracle/history/read/line.ts"
 import type { Automaton } from "./trace-inclusion.ts"
 
+/** The most states that may explain one history. A larger set is an error, because dropping states could reject a valid history. */
+const statesMax = 10_000
+
 /** Stands for the end of a history among its events. */
 export const endOfHistory = "end"
 
@@ -46,13 +49,16 @@ export function allowedHistories<E extends HistoryEvent, C, S extends object>(
 
   function numberOf(told: Told<E, S>): number {
     const text = `${textOf(told.states)} ${dataText(told.open)} ${told.last}`
-    const number = numbers.get(text) ?? known.push(told) - 1
+    const existing = numbers.get(text)
+    if (existing !== undefined) return existing
+    const number = known.length
+    known.push(told)
     numbers.set(text, number)
     return number
   }
 
   function after({ states, open, last }: Told<E, S>, line: Line<E>): Told<E, S> {
-    const next = finder.after(states, line, line.number, "thorough", 10_000)
+    const next = finder.after(states, line, line.number, "thorough", statesMax)
     if (next === undefined) throw new RangeError("too many states explain this history")
     return {
       states: next,
@@ -82,8 +88,9 @@ export function allowedHistories<E extends HistoryEvent, C, S extends object>(
       if (before !== undefined) return before
       const events = JSON.parse(label) as readonly unknown[]
       const told = afterAll(known[history] as Told<E, S>, events)
-      // The search shows the end again and again, so that must not lead to a new history.
-      const next = told.states.length === 0 ? null : events.includes(endOfHistory) ? history : numberOf(told)
+      let next: number | null = null
+      // The search can observe the end any number of times, so the end must not create a new history.
+      if (told.states.length > 0) next = events.includes(endOfHistory) ? history : numberOf(told)
       memo.set(key, next)
       return next
     },

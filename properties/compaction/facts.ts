@@ -5,7 +5,7 @@ import { afterFetch, type Reading, readingFrom } from "../../src/model/compactio
 import { type CompactedPartition, logOf } from "../../src/model/compaction/state.ts"
 import { memoizeOn } from "../../src/model/memoized.ts"
 
-/* What the producers were told, which no cleaner changes, and what readers get. */
+/* The two sides that properties compare: all records ever written, and the records that consumers get after compaction. */
 
 type Outcome = "committed" | "aborted" | "open"
 
@@ -66,7 +66,7 @@ export function runningReaders({ consumer, history }: CompactedPartition): reado
   return consumer ? [{ ...consumer, reader: "the consumer", wasLateFor }] : []
 }
 
-/** That consumer, if a fetch of one batch gets it no further. */
+/** The running consumer, if a fetch of one batch gets it no further. */
 export const stuckConsumer = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
   runningReaders(state).filter(
     (one) =>

@@ -23,7 +23,7 @@ interface Output {
   readonly result: Result | "open"
 }
 
-/** The replicated outputs, as their markers leave them. */
+/** The outputs below the high watermark, each with the result of its transaction. */
 function outputsIn({ logs }: ExactlyOnce): readonly Output[] {
   const { entries, highWatermark } = logs[outputLog] as LeaderLog
   return writesIn(entries, highWatermark).map(({ written, closed }) => {
@@ -95,7 +95,7 @@ function readableIn(state: ExactlyOnce): readonly Output[] {
   return outputs.filter(({ result }, at) => result === "commit" && (open < 0 || at < open))
 }
 
-/** They show that rebalances and transactions meet in the runs. */
+/** These goals show that runs interleave rebalances with transactions. */
 const goals = (world: ExactlyOnceWorld): readonly Property<ExactlyOnce>[] => [
   sometimes({
     name: "two-instances-process-a-partition",

@@ -4,7 +4,7 @@ import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { recordName } from "../../src/model/groups/history.ts"
 import { type Grouped, type GroupWorld, type Incident, latestGroup } from "../../src/model/groups/state.ts"
 
-/** Two of these that have the same partition. */
+/** The first partition that two of these consumers both have, or null. */
 export function sharedAmong(
   all: readonly (readonly [name: string, partitions: readonly PartitionName[]])[],
 ): Where | null {

@@ -49,7 +49,7 @@ export function membershipProperties(world: GroupWorld): readonly Property<Group
   ]
 }
 
-/** Checks by the consumers, because a coordinator can look healthy while nobody reads. */
+/** Why the group has not settled. It looks at the consumers, because a coordinator can look healthy while nobody reads. */
 function unsettled(world: GroupWorld, state: Grouped): string | undefined {
   const running = world.names.filter((name) => state.consumers[name]?.status === "running")
   const outside = running.find((name) => !isMember(world, state, name) || state.consumers[name]?.phase !== "stable")

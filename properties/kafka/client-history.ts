@@ -7,6 +7,9 @@ import type { Client, DataPlane } from "../../src/model/broker/state.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
+/** Ends the healing of a cluster that never settles. Its history then has no final reads. */
+const healingStepsMax = 3_000
+
 const historyHeader: Event = { format: "quorate-history/1", system: "kafka", config: {} }
 
 /**
@@ -22,7 +25,7 @@ export function clientHistory<S extends DataPlane>(model: Model<S>, steps: reado
     events.push(...clientEvents(state, step, after))
     state = after
   }
-  const { state: last, steps: healing, settled } = heal(model, state, 3_000)
+  const { state: last, steps: healing, settled } = heal(model, state, healingStepsMax)
   for (const step of healing) {
     const after = applyStep(model, state, step) as S
     events.push(...clientEvents(state, step, after))
@@ -82,12 +85,11 @@ function answersTo(was: Client, now: Client, process: string, response: ClientMe
 const requestsOnlyOf = (one: Client, other: Client): readonly ProduceRequest[] =>
   one.pipeline.requests.filter(({ value }) => !other.pipeline.requests.some((request) => request.value === value))
 
-const answer = (process: string, f: string, error: string | null): Event => ({
-  process,
-  f,
-  type: error === null ? "ok" : error === "NETWORK_EXCEPTION" ? "info" : "fail",
-  ...(error !== null && { error: error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : error }),
-})
+function answer(process: string, f: string, error: string | null): Event {
+  if (error === null) return { process, f, type: "ok" }
+  const type = error === "NETWORK_EXCEPTION" ? "info" : "fail"
+  return { process, f, type, error: error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : error }
+}
 
 function requestsOf(was: Client, now: Client, process: string, choice: unknown): readonly Event[] {
   const { consumer } = now.outstanding

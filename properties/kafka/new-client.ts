@@ -31,7 +31,7 @@ interface Start {
   readonly forgets?: boolean
 }
 
-/** More steps than a request takes. */
+/** Ends a run that never settles. It is far more than one request needs. */
 const stepsMax = 2_000
 
 /**

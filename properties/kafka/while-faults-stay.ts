@@ -55,7 +55,7 @@ interface Clients {
 }
 
 /**
- * What users expect of a cluster while something is broken. Every cluster breaks these properties with enough faults, so they are
+ * What users expect of a cluster while something is broken. Every cluster violates these properties with enough faults, so they are
  * checked only on request.
  */
 export function propertiesWhileFaultsStay<S extends KafkaCluster>(
@@ -107,7 +107,7 @@ export function propertiesWhileFaultsStay<S extends KafkaCluster>(
       says: "Once faults stop, each client that ran throughout can write to every partition with acks=all. If it also consumes, it reads new records",
       cites: ["kafka.metadata-epoch", "kafka.stale-metadata", "kafka.produce", "kafka.consumer-read"],
       broken(state) {
-        // Without clients, `refused` reports the bug.
+        // Without clients, the loop still runs once, to throw the usage error.
         for (const running of upTo(Math.max(clients, 1))) {
           const where =
             refused(state, (client, partition) => client.canWrite(partition), running) ?? unread(state, running)

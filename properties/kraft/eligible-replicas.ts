@@ -6,7 +6,7 @@ import { missingRecord } from "../kafka/acknowledged-records-survive.ts"
 import { storedMetadata, storedPartitions } from "../kafka/stored-partitions.ts"
 import { appended } from "./appended.ts"
 
-/** An eligible replica leads without anybody being asked. */
+/** The controller elects an eligible replica without looking at its log, so that log must be complete. */
 export const eligibleReplicasAreComplete = always<KraftCluster>({
   name: "eligible-replicas-are-complete",
   says: "Every eligible leader replica holds all records acknowledged with acks=all. A broker that has lost some in a restart stays eligible only until it registers",

@@ -20,7 +20,8 @@ export function judged(
   const systemName = side === "right" ? (rightSystem ?? wrongSystem) : wrongSystem
   const system = systems.find((each) => each.name === systemName)
   invariant(system, `no system ${systemName}`)
-  const given = side === "right" ? config : Object.entries(set).reduce(withValue, config)
+  let given = config
+  if (side === "wrong") for (const override of Object.entries(set)) given = withValue(given, override)
   const parsed = system.config.parse(given)
   const property = [...withWholes(system.properties(parsed)), ...(system.unpromised?.(parsed) ?? [])].find(
     (each) => each.name === name,

@@ -47,10 +47,12 @@ const givingLeaders = [
 
 /** Whether a partition can get a new leader before its last outage. The brokers of a site fail together. */
 function changesLeaderEarly({ config, count, has }: Cluster): boolean {
-  const atOnce = Object.values(config.sites ?? {}).map(
-    ({ processes, failures }) => failures * processes.filter((name) => name.startsWith("broker")).slice(1).length,
-  )
-  return has(...givingLeaders) || atOnce.reduce((left, some) => left - some, count(...outages, ...lapses)) > 1
+  let separateFaults = count(...outages, ...lapses)
+  for (const { processes, failures } of Object.values(config.sites ?? {})) {
+    const brokers = processes.filter((name) => name.startsWith("broker")).length
+    if (brokers > 1) separateFaults -= failures * (brokers - 1)
+  }
+  return has(...givingLeaders) || separateFaults > 1
 }
 
 /** Whether every partition can elect a leader while `missing` of its replicas are gone. */

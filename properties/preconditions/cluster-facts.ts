@@ -8,7 +8,7 @@ export type KafkaConfig = ClusterConfig | KraftClusterConfig
 
 type Topic = KafkaConfig["kafka"]["topics"][string]
 
-/** What needs read of a cluster. */
+/** What preconditions read of a cluster. */
 export interface Cluster<Config extends KafkaConfig = KafkaConfig> extends Events {
   readonly config: Config
   readonly kafka: Config["kafka"]
@@ -66,7 +66,7 @@ function clusterOf<Config extends KafkaConfig>(config: Config): Cluster<Config> 
   }
 }
 
-/** Dozens of needs read the same configuration, one after another. */
+/** Caches the last result, because dozens of preconditions read the same configuration, one after another. */
 function ofLast(read: (config: KafkaConfig) => Cluster): typeof clusterOf {
   let last: { readonly config: KafkaConfig; readonly cluster: Cluster } | undefined
   return <Config extends KafkaConfig>(config: Config) => {
@@ -78,13 +78,13 @@ function ofLast(read: (config: KafkaConfig) => Cluster): typeof clusterOf {
 const withSites = ofLast(clusterOf)
 const withoutSites = ofLast((config) => clusterOf({ ...config, sites: undefined }))
 
-/** A need of a cluster. */
+/** A precondition of a cluster. */
 export const clusterNeed = <Config extends KafkaConfig = KafkaConfig>(
   says: string,
   isMet: (cluster: Cluster<Config>) => boolean,
 ): Need<Config> => need(says, (config) => isMet(withSites(config)))
 
-/** The need of a goal. It does not count on sites, whose faults may never hit the right process. */
+/** The precondition of a goal. It does not count on sites, whose faults may never hit the right process. */
 export const clusterGoalNeed = <Config extends KafkaConfig = KafkaConfig>(
   says: string,
   isMet: (cluster: Cluster<Config>) => boolean,

@@ -6,7 +6,7 @@ import { type Need, need } from "./need.ts"
 /** The configuration of an ensemble, alone or with Kafka. */
 export type EnsembleConfig = ZooKeeperConfig | ClusterConfig
 
-/** What needs read of an ensemble. */
+/** What preconditions read of an ensemble. */
 export interface Ensemble extends Events {
   readonly config: EnsembleConfig
   readonly zookeeper: ZooKeeperBehaviour
@@ -33,10 +33,10 @@ function ensembleOf(config: EnsembleConfig): Ensemble {
   return { ...eventsOf(config, idleBudgets[zookeeper.grain]), ...sizes, config, zookeeper }
 }
 
-/** A need of an ensemble. */
+/** A precondition of an ensemble. */
 export const ensembleNeed = (says: string, isMet: (ensemble: Ensemble) => boolean): Need<EnsembleConfig> =>
   need(says, (config) => isMet(ensembleOf(config)))
 
-/** The need of a goal. It does not count on sites, whose faults may never hit the right process. */
+/** The precondition of a goal. It does not count on sites, whose faults may never hit the right process. */
 export const ensembleGoalNeed = (says: string, isMet: (ensemble: Ensemble) => boolean): Need<EnsembleConfig> =>
   need(says, (config) => isMet(ensembleOf({ ...config, sites: undefined })))

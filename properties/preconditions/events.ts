@@ -6,7 +6,7 @@ export interface Events {
   count(...budgets: readonly string[]): number
   /** Whether one of these can happen. */
   has(...budgets: readonly string[]): boolean
-  /** Whether nothing else can happen. So a new kind of fault counts as harmful until a need names it. */
+  /** Whether nothing else can happen. So a new kind of fault counts as harmful until a precondition names it. */
   hasOnly(...budgets: readonly string[]): boolean
 }
 

@@ -16,7 +16,7 @@ function rebalances({ rules, has }: Setup): boolean {
   return has("rebalances") && (ids.size > 1 || (rules.producers.length > 1 && has("producerStarts")))
 }
 
-/** The needs of the properties and goals of the consumer group. */
+/** The preconditions of the properties and goals of the consumer group. */
 export function groupNeeds<Config>(
   needs: (says: string, isMet: (setup: Setup) => boolean) => Need<Config>,
 ): Needs<Config> {

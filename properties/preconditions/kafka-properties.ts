@@ -66,7 +66,7 @@ export const recoveryNeeds: Needs<KafkaConfig> = {
   "bootstrap-answers-agree": healingLinks,
 }
 
-/** The needs of the properties for administrators of a cluster with ZooKeeper. */
+/** The preconditions of the properties for administrators of a cluster with ZooKeeper. */
 export const administrationNeeds: Needs<ClusterConfig> = {
   "allowed-elections-happen": clusterNeed<ClusterConfig>(
     "kafka.altersUncleanElection, and faults that leave a working controller",

@@ -8,7 +8,7 @@ export interface Need<Config> {
   isMet(config: Config): boolean
 }
 
-/** Needs by the name of their property. A property without one is checked in every configuration. */
+/** Preconditions by the name of their property. A property without one is checked in every configuration. */
 export type Needs<Config> = Readonly<Record<string, Need<Config>>>
 
 export const need = <Config>(says: string, isMet: (config: Config) => boolean): Need<Config> => ({ says, isMet })
@@ -19,13 +19,13 @@ interface Divided<Config, S> {
   needOf(property: string): string | undefined
 }
 
-/** Divides the properties of a system: `check` includes those whose need is met, and the others only on request. */
+/** Divides the properties of a system: `check` includes those whose precondition is met, and the others only on request. */
 export function byNeeds<Config, S extends object>(
   all: (config: Config, rules: Rules) => readonly Property<S>[],
   needs: Needs<Config>,
 ): Divided<Config, S> {
   function where(isMet: boolean, given: Config, rules: Rules = {}): readonly Property<S>[] {
-    // Needs remember what they have read of an object, and a caller may have changed its own since.
+    // Preconditions cache by object identity, and the caller may have changed its object since the last call.
     const config = { ...given }
     return all(given, rules).filter(({ name }) => (needs[name]?.isMet(config) ?? true) === isMet)
   }

@@ -2,10 +2,12 @@ import { type Cluster, clusterNeed, type KafkaConfig } from "./cluster-facts.ts"
 import { electsUncleanly } from "./leader-changes.ts"
 import type { Needs } from "./need.ts"
 
-const acks = ({ kafka, isWritten }: Cluster): readonly string[] =>
-  !isWritten ? [] : kafka.producer === "idempotent" ? ["all"] : kafka.acks
+function acks({ kafka, isWritten }: Cluster): readonly string[] {
+  if (!isWritten) return []
+  return kafka.producer === "idempotent" ? ["all"] : kafka.acks
+}
 
-/** When `check` looks out for each loss. No run has to reach one, so these needs are generous. */
+/** When `check` looks out for each loss. No run has to reach one, so these preconditions are generous. */
 export const noticeNeeds: Needs<KafkaConfig> = {
   "a-deleted-topic-returns": clusterNeed(
     "a client, kafka.autoCreateTopics and budgets.missingTopicsCreated",

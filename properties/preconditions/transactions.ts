@@ -6,7 +6,7 @@ import { groupNeeds } from "./groups.ts"
 import { deposesLeader, electsUncleanly } from "./leader-changes.ts"
 import { type Needs, need } from "./need.ts"
 
-/** What the needs of transactions read of a configuration, whatever keeps the logs. */
+/** What the preconditions of transactions read of a configuration, whatever keeps the logs. */
 interface Setup extends Events {
   readonly rules: Rules
   /** The number of partitions that applications write records to. */
@@ -32,7 +32,7 @@ const readsCommitted = ({ rules }: Setup): boolean => rules.isolationLevel === "
 const keepsEpoch = ({ rules }: Setup): boolean =>
   [rules.version, rules.producers[0]?.protocol].includes("KIP-98") && rules.epochAfterTransaction === "kept"
 
-/** The needs of the properties and goals of transactions. `setupOf` gives null for a cluster without transactions. */
+/** The preconditions of the properties and goals of transactions. `setupOf` gives null for a cluster without transactions. */
 function transactionNeeds<Config>(setupOf: (config: Config) => Setup | null): Needs<Config> {
   const needs = (says: string, isMet: (setup: Setup) => boolean) =>
     need<Config>(says, (config) => {

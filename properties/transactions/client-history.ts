@@ -18,6 +18,9 @@ import { isAvailable } from "./outages.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
+/** Ends the healing of a cluster that never settles. Its history then has no final reads. */
+const healingStepsMax = 3_000
+
 /** The group of the application, and the partition that it reads. */
 const input = { group: "group", partition: "input-0" }
 
@@ -43,7 +46,7 @@ export function transactionHistory<S extends Transactional>(
     state = after
   }
   for (const step of steps) take(step)
-  const { steps: healing, settled } = heal(model, state, 3_000)
+  const { steps: healing, settled } = heal(model, state, healingStepsMax)
   for (const step of healing) take(step)
   const canRead = settled && transactions.partitions.every((partition) => isAvailable(transactions, state, partition))
   return canRead ? [...events, ...finalReads(transactions, state)] : events
@@ -132,7 +135,7 @@ function transactionEvents(producer: ProducerNumber, before: Transactional, afte
 const valueText = ({ transaction, value }: Omit<Fetched["records"][number], "offset">): string =>
   `t${transaction}.${value}`
 
-/** The record or the offset for whose answer an application waits. It waits for a record from before its partition is added. */
+/** The record or the offset for whose response an application waits. It waits for a record from before its partition is added. */
 function writeOf(state: Transactional, process: ProducerNumber): Event | null {
   const commit = callOf(state, producerCall(process), "OffsetCommit")?.request.committed
   if (commit) return { process, f: "commit-offsets", ...input, offset: commit.offset }
@@ -163,7 +166,7 @@ const shown = (record: Fetched["records"][number]): Shown => [record.offset, val
 const read = (partition: PartitionName, how: Event, records: readonly Shown[]): readonly Event[] =>
   done({ process: "reader", f: "fetch", partition, offset: 0, ...how }, { records })
 
-/** One more record, outside transactions, tells an aborted record from one that hangs: only the second holds it back. */
+/** Appends a non-transactional record first. That distinguishes an aborted transaction from a hanging one, which would hide the record. */
 function finalReadsOf(transactions: Transactions, state: Transactional, partition: PartitionName): readonly Event[] {
   const log = latestLog(transactions, state, partition)
   if (log === null || log.highWatermark < log.entries.length) return []

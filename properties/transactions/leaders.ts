@@ -13,10 +13,10 @@ import type { Transactions } from "../../src/model/transactions/transactions.ts"
 
 /*
  * Whatever any leader has below its high watermark is committed. But a deposed leader lacks entries, and the high watermark of a new
- * one lags. So a property looks for harm in the logs of all leaders, and misses an entry only in the whole log of the latest one.
+ * one lags. So a property looks for wrong entries in the logs of all leaders, and for missing ones only in the whole log of the latest one.
  */
 
-/** The logs of all brokers that take themselves for the leader of a partition. */
+/** The logs of all brokers that act as the leader of a partition. */
 export const leaderLogs = ({ logs }: Transactions, state: View, partition: PartitionName): readonly LeaderLog[] =>
   logs.brokers.flatMap((broker) => logs.leader(state, broker, partition) ?? [])
 

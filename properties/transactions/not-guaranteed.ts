@@ -35,7 +35,7 @@ function areInterleaved(transactions: Transactions, state: Transactional): boole
   return committed.some((one) => committed.some((other) => one < other && precedes(one, other) && precedes(other, one)))
 }
 
-/** Outcomes that users often take for impossible, and that Kafka allows. Each is a goal, so that a run shows it. */
+/** Outcomes that users often assume to be impossible, and that Kafka allows. Each is a goal, so that a run shows it. */
 export const allowedOutcomes = (transactions: Transactions): readonly Sometimes<Transactional>[] => [
   sometimes({
     name: "transactions-interleave",

@@ -27,7 +27,7 @@ function lacksMarker(transactions: Transactions, state: Transactional, partition
 
 const requestsToCoordinator = ["HandleInitProducerId", "HandleAddPartitions", "HandleEndTxn", "VerifyPartition"]
 
-/** What only replicas can show of the outcomes that Kafka does not rule out. No run has to reach them. */
+/** Outcomes that Kafka allows, and that only a model with replicas can show. No run has to reach them. */
 export const replicaNotices = (transactions: Transactions): readonly Sometimes<Transactional>[] => [
   sometimes({
     name: "an-unclean-election-loses-a-marker",

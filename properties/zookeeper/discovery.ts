@@ -73,7 +73,9 @@ function longerHistory(before: ZooKeeperState, after: ZooKeeperState, leader: nu
     if (!hasPromised || before.peers[leader]?.learners[learner]?.hasPromised) continue
     const [packet] = packetsOn(before, learner, leader)
     if (packet?.kind !== "ACKEPOCH" || packet.currentEpoch === null) continue
-    if ((packet.currentEpoch - currentEpoch || packet.lastZxid - lastProcessed) > 0) return { leader, learner }
+    const isAhead =
+      packet.currentEpoch === currentEpoch ? packet.lastZxid > lastProcessed : packet.currentEpoch > currentEpoch
+    if (isAhead) return { leader, learner }
   }
   return null
 }

@@ -73,7 +73,8 @@ export const zooKeeperPropertiesOf = (
 ): readonly Property<ZooKeeperState>[] => [
   ...(replacesZabQuorum(rules) ? withAnyQuorum : zooKeeperProperties),
   ...(grain === "atomic" ? [] : [epochsArePromisedOnce, epochsBeginWithAMajority, acknowledgedEpochsAreStored]),
-  ...(grain === "server" ? serverGoals : grain === "zab" ? zabGoals : []),
+  ...(grain === "server" ? serverGoals : []),
+  ...(grain === "zab" ? zabGoals : []),
 ]
 
 export {

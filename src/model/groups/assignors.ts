@@ -39,15 +39,18 @@ export const assignSticky: Assignor = (partitions, members) => {
     shares.filter((one) => wants(one, partition)).sort((a, b) => a.owned.length - b.owned.length)[0]?.owned ?? []
   const taken = new Set(shares.flatMap(({ owned }) => owned))
   for (const partition of partitions) if (!taken.has(partition)) smallestFor(partition).push(partition)
+  function moveOne(): boolean {
+    for (const { owned } of shares.toSorted((a, b) => b.owned.length - a.owned.length)) {
+      const moved = owned.findLast((one) => smallestFor(one).length + 1 < owned.length)
+      if (moved === undefined) continue
+      smallestFor(moved).push(moved)
+      owned.splice(owned.indexOf(moved), 1)
+      return true
+    }
+    return false
+  }
   // Each move lowers the sum of the squares of the sizes, so this ends.
-  const moveOne = (): boolean =>
-    shares
-      .toSorted((a, b) => b.owned.length - a.owned.length)
-      .some(({ owned }) => {
-        const moved = owned.findLast((one) => smallestFor(one).length + 1 < owned.length)
-        if (moved !== undefined) smallestFor(moved).push(...owned.splice(owned.indexOf(moved), 1))
-        return moved !== undefined
-      })
-  while (moveOne());
+  let hasMoved = true
+  while (hasMoved) hasMoved = moveOne()
   return shares.map(({ owned }) => owned.sort())
 }

@@ -124,6 +124,9 @@ const sections = z.strictObject({
 /** Configuration of the model `consumer-groups`. */
 export const groupsConfig = sections.superRefine(checkConsumers)
 
+/** The most consumers, and the most topics, of a scenario. Each one multiplies the states of a search. */
+const namesMax = 6
+
 /** Reports the consumer settings that do not fit together. */
 export function checkConsumers({ kafka, consumers }: GroupsConfig, context: z.RefinementCtx): void {
   const refuse = (message: string, ...path: string[]): void => context.addIssue({ code: "custom", path, message })
@@ -132,7 +135,7 @@ export function checkConsumers({ kafka, consumers }: GroupsConfig, context: z.Re
     [kafka.topics, "kafka", "topics"],
   ] as const) {
     const { length } = Object.keys(all)
-    if (length < 1 || length > 6) refuse(`expected 1 to 6 of them, found ${length}`, ...path)
+    if (length < 1 || length > namesMax) refuse(`expected 1 to ${namesMax} of them, found ${length}`, ...path)
   }
   for (const [name, one] of Object.entries(consumers))
     for (const [key, message] of mistakesOf(one, Object.keys(kafka.topics))) refuse(message, "consumers", name, key)

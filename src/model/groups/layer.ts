@@ -38,13 +38,17 @@ export const beforeGroup = ({ config, names, log }: GroupWorld): Omit<Grouped, "
   groupCoordinators: each(log.brokers, null),
 })
 
+/** Ends the setup of a group that never stops rebalancing. */
+const settlingStepsMax = 5_000
+
 /** The first consumers join one after another, and get their partitions. Races at the start need `starts: later`. */
 export function withFirstConsumers<S extends Grouped>(world: GroupWorld, cold: S, actions: readonly Action<S>[]): S {
   const settling = actions.filter(({ kind, name }) => kind === "protocol" && name !== "AutoCommit")
-  const atRest = (state: S): S => runFairly(settling, state, 5_000).state
+  const atRest = (state: S): S => runFairly(settling, state, settlingStepsMax).state
   const started = (state: S, name: string): S =>
     changed(state, (draft) => changeConsumer(world, draft as Draft<Grouped>, name, (it) => startConsumer(world, it)))
-  return world.names
-    .filter((name) => world.config.consumers[name]?.starts === "first")
-    .reduce((state, name) => atRest(started(state, name)), atRest(frozen(cold)))
+  const first = world.names.filter((name) => world.config.consumers[name]?.starts === "first")
+  let settled = atRest(frozen(cold))
+  for (const name of first) settled = atRest(started(settled, name))
+  return settled
 }

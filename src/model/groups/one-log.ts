@@ -20,8 +20,10 @@ export const oneOffsetsLog: OffsetsLog = {
   isCommitted: (_state, _broker, end) => end === 0,
   load: ({ offsetsLog }: Visible<OnOneLog>) =>
     current(offsetsLog.tail).reduce(replayRecord, current(offsetsLog.committed)),
-  append: ({ offsetsLog }: Draft<OnOneLog>, _broker, records) =>
-    offsetsLog.tail.push(...(records as Draft<GroupRecord>[])),
+  append({ offsetsLog }: Draft<OnOneLog>, _broker, records) {
+    offsetsLog.tail.push(...(records as Draft<GroupRecord>[]))
+    return offsetsLog.tail.length
+  },
 }
 
 /** The part of the model that keeps the log with `grain: log`. */

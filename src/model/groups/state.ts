@@ -216,14 +216,14 @@ export function latestGroup({ log }: GroupWorld, state: GroupView): GroupEntry |
   return broker === undefined ? undefined : groupAt(state, broker)
 }
 
-/** Member ids look like `a.2`: the second one of consumer a. So do tickets. */
+/** Member ids look like `a.2`: the second one of consumer a. So do connection ids. */
 export const consumerOf = (id: string): string => id.slice(0, id.lastIndexOf("."))
 
 export const without = <T>(all: readonly T[], some: readonly T[]): T[] => all.filter((one) => !some.includes(one))
 export const union = (all: readonly string[], more: readonly string[]): string[] =>
   [...all, ...without(more, all)].sort()
 
-/** What keeps `__consumer_offsets`: its part of the state, its actions, and its words. */
+/** What keeps `__consumer_offsets`: its part of the state, its actions, and their descriptions. */
 export interface Storage {
   readonly initial: object
   readonly components: object

@@ -53,7 +53,7 @@ export function noteSent(draft: Draft<Transactional>, name: CallName): void {
   if (request && "producer" in request && affords(draft, "failedSends")) move(draft, name, { wasSent: true })
 }
 
-/** After an error that can pass, the sender sends its request again, if it still waits for the response. */
+/** After a retriable error, the sender sends its request again, if it still waits for the response. */
 export function retry(draft: Draft<Transactional>, name: CallName, error: RetriableError = "NOT_COORDINATOR"): void {
   const request = draft.calls[name]?.request
   if (isOutsideCall(name)) {

@@ -6,6 +6,9 @@ import { corrections } from "./behaviour/corrections.ts"
 import { groupChoices } from "./behaviour/group.ts"
 import { partitionChoices } from "./behaviour/partitions.ts"
 
+/** Kafka's producer epoch is a signed 16-bit number. */
+export const producerEpochMax = 32767
+
 const transactionalId = z
   .string()
   .regex(/^[\w .:/@+=-]{1,249}$/, "a name of letters, digits, spaces and the signs _ . : / @ + = -")
@@ -44,8 +47,8 @@ export const transactionsSection = z.strictObject({
   ),
   maxEpoch: count(
     2,
-    32767,
-    32767,
+    producerEpochMax,
+    producerEpochMax,
     "The largest producer epoch. A producer gets a new producer id instead of that epoch. Set it to 2 or 3 to reach that in a run.",
   ),
   ...coordinatorChoices,

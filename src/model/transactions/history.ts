@@ -34,7 +34,7 @@ export interface FencedWrite {
   readonly leaderEpoch: number
 }
 
-/** A change of an id that Kafka's coordinator would respond with an IllegalStateException. `Dead` deletes the id. */
+/** A change of an id that Kafka's coordinator would reject with an IllegalStateException. `Dead` deletes the id. */
 export interface IllegalTransition {
   readonly id: TransactionalId
   readonly from: Status
@@ -99,7 +99,7 @@ export function noteIdentity({ history }: Noted, producer: ProducerNumber, id: T
 }
 
 const isAfter = (one: Identity, other: Identity): boolean =>
-  (one.producerId - other.producerId || one.producerEpoch - other.producerEpoch) > 0
+  one.producerId === other.producerId ? one.producerEpoch > other.producerEpoch : one.producerId > other.producerId
 
 /** A deposed leader soon resigns, so later states do not show whether one can have sent an error. */
 export function noteError(

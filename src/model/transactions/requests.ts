@@ -103,7 +103,7 @@ export interface Answer<Error = TransactionError> {
 /** The response for a client outside the model. */
 export type OutsideAnswer = Answer<TransactionError | RetriableError>
 
-/** A leader reports any passing trouble with the coordinator in the one way that all producers retry (ReplicaManager.handleProduceAppend). */
+/** A leader reports every transient coordinator error as the one error that all producers retry (ReplicaManager.handleProduceAppend). */
 export const verificationDelayed: OutsideAnswer = { error: "NOT_ENOUGH_REPLICAS", isUnverified: true }
 
 export const success: Answer = { error: null }

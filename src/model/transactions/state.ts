@@ -105,7 +105,7 @@ export interface Transactional {
   readonly issued: { readonly transactions: number; readonly producerIds: number }
   /** By partition, a read that will look at the high watermark again. Only with `highWatermarkReads: twice`. */
   readonly slowReads: Readonly<Record<PartitionName, { readonly broker: BrokerId; readonly leaderEpoch: number }>>
-  /** The responses for producers outside the model, until they are collected. Only an open cluster has them. */
+  /** The responses for producers outside the model, until they are collected. Only a served cluster has them. */
   readonly outbox?: readonly (OutsideAnswer & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
   /** By producer id and partition. Only producers outside the model send a batch before the last one has succeeded. */
   readonly firstAttempts?: Readonly<Record<string, FirstAttempt>>

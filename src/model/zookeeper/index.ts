@@ -3,12 +3,12 @@
  *
  * - `atomic/`: an election or a write is one step (`grain: atomic`).
  * - `peer/`: servers exchange messages, and have threads and disks (`grain: zab` and `grain: server`).
- * - `published/`: the published specification of Zab, as a model of its own.
+ * - `served/`: what only real clients need, when an ensemble is served.
  * - `behaviour/`: the choices of a configuration, with what each value does.
  * - `data/`: the tree of nodes, zxids, operations, and how a leader turns an operation into a transaction.
  * - `serving/`: what a server does for its clients at every level: reads, watches, sessions.
  * - `client/`: the client library and the plain clients of the model `zookeeper`.
- * - `story/`: how a trace is told in a few lines.
+ * - `descriptions/`: how the timeline of a trace describes steps and states.
  * - Files in this folder: the state, quorums, leaders, crashes and the model itself, for every level.
  */
 

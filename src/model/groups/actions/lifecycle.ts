@@ -10,7 +10,7 @@ export function startConsumer({ config }: GroupWorld, it: Process): void {
   Object.assign(it.own, idleConsumer("running"), { topics: [...new Set(topics)].sort() })
 }
 
-/** How consumers come, go and stand still. */
+/** How consumers start, stop, pause and change their subscriptions. */
 export function lifecycleActions(world: GroupWorld): readonly Action<Grouped>[] {
   const { config, names } = world
   const cites = ["groups.lifecycle"]
@@ -65,7 +65,7 @@ export function lifecycleActions(world: GroupWorld): readonly Action<Grouped>[] 
       guard: ({ own, settings }, { topic }) =>
         own.tasks.length === 0 && settings.client !== "kafkajs" && without(own.topics, [topic]).length > 0,
       effect({ own }, { topic }) {
-        own.topics = (own.topics.includes(topic) ? without : union)(own.topics, [topic])
+        own.topics = own.topics.includes(topic) ? without(own.topics, [topic]) : union(own.topics, [topic])
       },
     }),
   ]

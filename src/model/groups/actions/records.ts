@@ -123,7 +123,7 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
 const revokesInBackground = ({ settings, rules }: Seen): boolean =>
   settings.protocol === "consumer" && rules.revocation === "inBackground"
 
-/** Only then is the end of the poll a step of its own. */
+/** The end of a poll. It is a separate step only if partitions can be revoked in the background. */
 const returnCollectedRecord = (world: GroupWorld): Action<Grouped> =>
   consumerAction(world, "ReturnCollectedRecord", {
     kind: "protocol",

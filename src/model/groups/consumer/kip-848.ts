@@ -7,7 +7,7 @@ import { type Consumer, type Task, union, without } from "../state.ts"
 import { giveUp, loseAll } from "./positions.ts"
 import { awaits, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
 
-/** The assignment that it is applying. It finishes that one even if a newer one arrives. */
+/** The assignment that a consumer is applying. It finishes that one even if a newer one arrives. */
 const inProgress = ({ tasks }: Consumer): readonly PartitionName[] | undefined =>
   tasks.flatMap((task) => (task.does === "acknowledge" ? [task.partitions] : []))[0]
 
@@ -42,12 +42,15 @@ export function modernRebalance(it: Process): void {
 
 function joinWithEpochZero(it: Process): void {
   const { own, connection } = it
-  if (own.memberId === "" && !waitsForMemberId(it)) own.memberId = `${it.name}.${++connection.ids}`
+  if (own.memberId === "" && !waitsForMemberId(it)) {
+    connection.ids += 1
+    own.memberId = `${it.name}.${connection.ids}`
+  }
   Object.assign(own, { phase: "joining", epoch: 0, owes: "everything" })
   noteFreshJoin(it.draft, it.name)
 }
 
-/** It lists its partitions only when it has finished an assignment, and after a failure (HeartbeatState.buildRequestData). */
+/** The next heartbeat. A consumer lists its partitions only when it has finished an assignment, and after a failure (HeartbeatState.buildRequestData). */
 export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
   const { own } = it
   if (own.phase === "unjoined") return null

@@ -46,7 +46,8 @@ export function assignAsLeader(
         one === member || !one.claims.includes(partition) || one.generation < member.generation || keepsRivalClaims(it),
     )
   const claims = all.map((member) => ({ ...member, owned: member.claims.filter((one) => wins(member, one)) }))
-  const shares = (protocolName === "range" ? assignRanges : assignSticky)(own.watched, claims)
+  const assign = protocolName === "range" ? assignRanges : assignSticky
+  const shares = assign(own.watched, claims)
   if (failsAtOldClaim(it, all, shares)) return null
   // A partition that changes hands goes to nobody. Its owner gives it up and joins again (CooperativeStickyAssignor.adjustAssignment).
   const busy = all.flatMap(({ owned }) => owned)

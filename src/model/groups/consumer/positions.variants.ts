@@ -7,5 +7,5 @@ export const keepsPositions = ({ rules }: Seen): boolean => rules.rejoinEnds ===
 export const commitsWhileSyncing = ({ own, rules }: Seen): boolean =>
   own.phase === "syncing" && rules.refusedCommit === "resets"
 
-/** Wrong: a consumer treats a failed OffsetFetch as one that found no offset. */
+/** A mutant: a consumer treats a failed OffsetFetch as one that found no offset. */
 export const resetsAfterFailure = ({ rules }: Seen): boolean => rules.failedOffsetFetch === "resets"

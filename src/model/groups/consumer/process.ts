@@ -85,11 +85,9 @@ export const lastCommit = ({ settings, own, rules }: Seen): Task[] =>
   those<Task>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
 
 export function closeConnection({ connection }: Process): void {
-  Object.assign(connection, {
-    number: connection.number + (connection.calls.length > 0 ? 1 : 0),
-    broker: null,
-    calls: [],
-  })
+  if (connection.calls.length > 0) connection.number += 1
+  connection.broker = null
+  connection.calls = []
 }
 
 /** `poll` throws, and the application ends. */
@@ -105,5 +103,5 @@ export function endAbruptly(it: Process, status: "crashed" | "failed"): void {
   closeConnection(it)
 }
 
-/** Wrong: the next owner processes the last records again. */
+/** A mutant: the next owner processes the last records again. */
 const skipsLastCommit = (rules: Seen["rules"]): boolean => rules.commitBeforeRevoking === "skipped"

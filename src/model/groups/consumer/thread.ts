@@ -48,9 +48,13 @@ export const isCallback = (task: Task | undefined): boolean =>
 /** Runs the application's thread until it needs time: in a handler, in a callback, or for a response. */
 function runThread(it: Process): void {
   const { own } = it
-  for (let [task] = own.tasks; task !== undefined; [task] = own.tasks) {
+  while (own.tasks[0] !== undefined) {
+    const task = own.tasks[0]
     if (task.does === "assigned") own.owned = union(own.owned, task.partitions)
-    if (isCallback(task) ? it.settings.client !== "kafkajs" : "partition" in task || task.does === "awaitCommit") return
+    const takesTime = isCallback(task)
+      ? it.settings.client !== "kafkajs"
+      : "partition" in task || task.does === "awaitCommit"
+    if (takesTime) return
     endTask(it)
   }
 }

@@ -39,7 +39,10 @@ export function decide(
   // An error is an exception in Kafka. It does not wait for the log, and leaves a KIP-848 group as it was.
   const isError = typeof reply === "string" && reply !== "NONE"
   const group = isError && op.group?.type === "consumer" ? before.group : op.group
-  if (reply !== null) (acknowledgesEarly(op, input) || isError ? answers : deferred).push(answerTo(ticket, reply))
+  if (reply !== null) {
+    if (acknowledgesEarly(op, input) || isError) answers.push(answerTo(ticket, reply))
+    else deferred.push(answerTo(ticket, reply))
+  }
   if (records.length === 0 && sameData(group, before.group)) return { groups, records, answers, deferred }
   if (group?.type === "consumer" && !sameData(group, before.group)) writeGroup(op, group)
   const after = { ...records.reduce(withRecord<unknown>, before), group }

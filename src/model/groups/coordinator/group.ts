@@ -186,7 +186,7 @@ export function selectProtocol(members: readonly ClassicMember[]): string | null
   return [...new Set(votes)].sort((a, b) => count(b) - count(a))[0] ?? null
 }
 
-/** A group waits as long as its most patient member. */
+/** The rebalance timeout of a group is the largest one of its members. */
 export const rebalanceMsOf = ({ members }: ClassicGroup): number =>
   Math.max(0, ...members.map(({ profile }) => profile?.rebalanceMs ?? 0))
 

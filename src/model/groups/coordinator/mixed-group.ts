@@ -77,7 +77,7 @@ export function syncConsumerGroup(op: Operation, group: ConsumerGroup, request: 
   }
 }
 
-/** A classic member moves only when it joins. So it is told to, whenever it can take a step. */
+/** Only JoinGroup reconciles a classic member. So its heartbeat asks it to rejoin whenever it can get closer to its target. */
 export function heartbeatToConsumerGroup(op: Operation, group: ConsumerGroup, request: Heartbeat): Reply {
   const member = classicMemberOf(group, request)
   if (typeof member === "string") return member

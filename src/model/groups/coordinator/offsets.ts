@@ -50,7 +50,7 @@ function validateGeneration(rules: CoordinatorRules, group: ClassicGroup, reques
   return group.state === "CompletingRebalance" && !request.isTransactional ? "REBALANCE_IN_PROGRESS" : "NONE"
 }
 
-/** So may a member with its present epoch. An older epoch is enough for partitions that it has held since then. */
+/** A member with its present epoch may commit any partition. An older epoch is enough for partitions that it has held since then. */
 function validateEpoch(rules: CoordinatorRules, group: ConsumerGroup, request: OffsetCommit<unknown>): GroupError {
   const { generation: epoch, offsets } = request
   const member = group.members.find(({ memberId }) => memberId === request.memberId)
@@ -80,10 +80,10 @@ export function fetchOffsets(group: Group | null, store: OffsetStore<unknown>, r
   }
 }
 
-/** Wrong: a removed member can commit. */
+/** A mutant: a removed member can commit. */
 const checksNobody = (rules: CoordinatorRules): boolean => rules.commitCheck === "none"
 
-/** Wrong: a member that has missed a rebalance can commit. */
+/** A mutant: a member that has missed a rebalance can commit. */
 const ignoresGeneration = (rules: CoordinatorRules): boolean => rules.commitCheck === "anyGeneration"
 
 /** Before KIP-1251. */

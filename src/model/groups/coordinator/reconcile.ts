@@ -31,7 +31,8 @@ export function updateTarget({ mayAssign, rules }: Operation, group: ConsumerGro
   if (group.assignmentEpoch >= group.groupEpoch || (!mayAssign && !assignsAtOnce(rules))) return
   const isRange = preferredAssignor(group) === "range"
   const members = isRange ? group.members.toSorted((a, b) => (rangeKey(a) < rangeKey(b) ? -1 : 1)) : group.members
-  const shares = (isRange ? assignRanges : assignSticky)(
+  const assign = isRange ? assignRanges : assignSticky
+  const shares = assign(
     group.partitions,
     members.map((one) => ({ topics: subscribedTopics(one), owned: one.target })),
   )

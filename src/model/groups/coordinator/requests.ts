@@ -20,7 +20,7 @@ export interface SyncGroup extends Identity {
   readonly generation: number
   /** What the JoinGroup response has said, for the coordinator to check (KIP-559). */
   readonly protocol?: { readonly type: string | null; readonly name: string | null }
-  /** Only the leader's count. */
+  /** The coordinator ignores these unless the leader sends them. */
   readonly assignments: readonly { readonly memberId: string; readonly assignment: string }[]
 }
 

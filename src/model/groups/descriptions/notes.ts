@@ -23,7 +23,10 @@ function conflictsIn(config: GroupsConfig): readonly string[] {
   const classic = [...new Set([...first, ...names])].filter((name) => consumers[name]?.protocol === "classic")
   const members: string[] = []
   const refused: string[] = []
-  for (const name of classic) (shareAssignor(config, [...members, name]) ? members : refused).push(name)
+  for (const name of classic) {
+    if (shareAssignor(config, [...members, name])) members.push(name)
+    else refused.push(name)
+  }
   const places = first.map((name, at) => consumers[name]?.instanceId ?? at)
   const rivals = first.filter((_, at) => places.filter((place) => place === places[at]).length > 1)
   return [

@@ -36,7 +36,7 @@ const shrinks = ["replica {leader}", "removes replica {follower} from the ISR", 
 const advances = ["replica {leader}", "advances its high watermark", "minor"] as const
 const follows = ["replica {replica}", "learns of epoch {leaderEpoch}", "minor"] as const
 
-/** Words for steps that may change nothing which the timeline shows. */
+/** Descriptions of steps that may change nothing which the timeline shows. */
 const quietSteps: Deeds = {
   ControllerElectLeader: ["the controller", "elects replica {replica}", "minor"],
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],

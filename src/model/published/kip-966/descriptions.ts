@@ -45,7 +45,7 @@ function brokerText(broker: Broker): string {
   return [role, ...records].join(" ")
 }
 
-/** Words for steps that may change nothing which the timeline shows. */
+/** Descriptions of steps that may change nothing which the timeline shows. */
 const quietSteps: Deeds = {
   BrokerStart: ["broker {broker}", "starts", "minor"],
   SendAlterPartitionRequest: ["broker {broker}", "requests an ISR change", "minor"],

@@ -63,6 +63,7 @@ function initialBroker(
 ): Broker {
   const others = ids.filter((other) => other !== id)
   const isReplica = partition.replicas.includes(id)
+  const role = id === first ? "Leader" : "Follower"
   const follows = { partition: { fetchOffset: 1, lastFetchedEpoch: 0, delayed: false }, pendingResponse: false }
   return {
     status: "RUNNING",
@@ -71,7 +72,7 @@ function initialBroker(
     registered: true,
     metadataLog,
     metadata: isReplica ? initialMetadata(partition, partition.isr.includes(id)) : blankMetadata,
-    partitionStatus: isReplica ? (id === first ? "Leader" : "Follower") : null,
+    partitionStatus: isReplica ? role : null,
     log: [],
     hwm: 1,
     fetchers: Object.fromEntries(others.map((other) => [other, other === first ? follows : blankFetcher])),

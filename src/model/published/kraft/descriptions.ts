@@ -35,7 +35,7 @@ function serverText(server: KraftServer): string {
   return [roles[server.state], `e${server.currentEpoch}`, ...parts].join(" ")
 }
 
-/** Words for steps that may change nothing which the timeline shows. */
+/** Descriptions of steps that may change nothing which the timeline shows. */
 const quietSteps: Deeds = {
   RequestVote: ["server {server}", "requests votes", "minor"],
   BecomeLeader: ["server {server}", "counts its votes", "minor"],

@@ -11,7 +11,7 @@ export const unattached = (epoch: number): Standing => ({ state: "Unattached", c
 /** The role, epoch and leader of a server without the rest of it. */
 const unchanged = ({ state, currentEpoch, leader }: Standing): Standing => ({ state, currentEpoch, leader })
 
-/** The standing of a server after it learns of an epoch, and maybe of its leader. */
+/** The election state of a server after it learns of an epoch, and maybe of its leader. */
 export function afterNews(id: ServerId, server: Standing, leader: ServerId | null, epoch: number): Standing {
   if (!isConsistent(id, server, leader, epoch)) return illegal
   if (epoch > server.currentEpoch) return leader === null ? unattached(epoch) : following(server, leader, epoch)
@@ -38,7 +38,7 @@ interface Answer {
 }
 
 /**
- * The standing of a server after a response whose epoch, leader or error settles it. Null if the rest of the response
+ * The election state of a server after a response whose epoch, leader or error settles it. Null if the rest of the response
  * counts.
  */
 export function afterAnswer(id: ServerId, server: Standing, { mleader, mepoch, merror }: Answer): Standing | null {

@@ -11,7 +11,7 @@ export interface Entry {
   readonly value: string
 }
 
-/** The last of the roles is none: a server gets there by a change of role that must never happen. */
+/** `IllegalState` is not a real role. It marks a server that has attempted a forbidden transition. */
 type Role = "Follower" | "Candidate" | "Leader" | "Unattached" | "Voted" | "IllegalState"
 
 /** A server, with the names of the specification. */

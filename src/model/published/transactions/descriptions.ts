@@ -17,8 +17,10 @@ function summary(state: TxnState): Summary {
   ])
 }
 
-const clientText = ({ state, pid, epoch }: Client): string =>
-  state === "Terminated" ? "stopped" : pid < 0 ? "no id" : `${pid}:${epoch}`
+function clientText({ state, pid, epoch }: Client): string {
+  if (state === "Terminated") return "stopped"
+  return pid < 0 ? "no id" : `${pid}:${epoch}`
+}
 
 const txnText = ({ state, pid, epoch }: Txn): string => `${state} ${pid}:${epoch}`
 

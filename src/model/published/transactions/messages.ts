@@ -26,7 +26,9 @@ export const receives = (
     effect(draft, { client }) {
       const message = original(draft.messages[client]) as Message
       draft.messages[client] = null
-      draft.delivered[client] = [...new Set(draft.delivered[client]).add(nameOf(message))].sort()
+      const delivered = new Set(draft.delivered[client])
+      delivered.add(nameOf(message))
+      draft.delivered[client] = [...delivered].sort()
       effect(draft, message)
     },
   })

@@ -28,7 +28,7 @@ function serverText({ state, currentEpoch, history, lastCommitted }: ZabServer):
   return [roles[state], `e${currentEpoch}`, ...parts].join(" ")
 }
 
-/** Words for steps that may change nothing which the timeline shows. */
+/** Descriptions of steps that may change nothing which the timeline shows. */
 const quietSteps: Deeds = {
   UpdateLeader: ["server {server}", "is named as the leader", "minor"],
   FollowLeader: ["server {server}", "learns who leads", "minor"],

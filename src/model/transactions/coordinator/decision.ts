@@ -32,8 +32,10 @@ export const overflows = ({ status, producerEpoch }: TransactionState, to: Statu
 })
 
 /** The result that a coordinator has decided on, and has yet to complete. */
-export const preparedResult = ({ status }: TransactionState): Result | null =>
-  status === "PrepareCommit" ? "commit" : status === "PrepareAbort" ? "abort" : null
+export function preparedResult({ status }: TransactionState): Result | null {
+  if (status === "PrepareCommit") return "commit"
+  return status === "PrepareAbort" ? "abort" : null
+}
 
 /** Whether a change is pending. While markers are in flight, that is the change to a Complete state. */
 export const isBusy = ({ state, pending, isStuck }: KnownId): boolean =>
@@ -43,12 +45,10 @@ export const isBusy = ({ state, pending, isStuck }: KnownId): boolean =>
 export const isExhausted = ({ maxEpoch }: Rules, { producerEpoch }: Identity): boolean => producerEpoch >= maxEpoch - 1
 
 /** The error for a request that does not name the present identity. */
-export const mismatch = (state: Identity, { producerId, producerEpoch }: Identity): TransactionError | null =>
-  producerId !== state.producerId
-    ? "INVALID_PRODUCER_ID_MAPPING"
-    : producerEpoch !== state.producerEpoch
-      ? "PRODUCER_FENCED"
-      : null
+export function mismatch(state: Identity, { producerId, producerEpoch }: Identity): TransactionError | null {
+  if (producerId !== state.producerId) return "INVALID_PRODUCER_ID_MAPPING"
+  return producerEpoch !== state.producerEpoch ? "PRODUCER_FENCED" : null
+}
 
 /** The next state of an id (TransactionMetadata.prepareTransitionTo). */
 export function changedTo(state: TransactionState, change: Partial<TransactionState>): TransactionState {

@@ -56,7 +56,7 @@ function endInNextEpoch(context: Context, known: KnownId, request: EndTxn): Deci
   return { answer: { error: null, identity: identityAfter(write) }, write }
 }
 
-/** A request with the identity before the present one is taken for the request that ended the last transaction. */
+/** A request with the identity before the present one counts as a retry of the request that ended the last transaction. */
 function isRetry({ rules }: Context, state: TransactionState, { identity }: EndTxn): boolean {
   if (state.status !== "CompleteCommit" && state.status !== "CompleteAbort") return false
   const isOneBelow = identity.producerId === state.producerId && identity.producerEpoch + 1 === state.producerEpoch

@@ -4,7 +4,7 @@ import { groupDeeds } from "../group/descriptions.ts"
 const producer = "producer {producer}"
 
 /**
- * Words for the actions of transactions. `{coordinator}` and `{leader}` are the broker of the choice in that role, and `{sender}` and
+ * Descriptions of the actions of transactions. `{coordinator}` and `{leader}` are the broker of the choice in that role, and `{sender}` and
  * `{request}` describe its call. The other parts of the timeline tell what a step has changed, so most of these words are minor.
  */
 export const deeds: Deeds = {

@@ -15,8 +15,10 @@ export const coordinatorName = (broker: BrokerId): string =>
 export const partitionLane = (partition: PartitionName): string => (partition === offsetsLog ? "group" : partition)
 
 /** The leader of a partition, as a subject. */
-export const leaderName = (broker: BrokerId, partition: PartitionName): string =>
-  broker !== 0 ? `broker ${broker}` : partition === offsetsLog ? "the group coordinator" : partition
+export function leaderName(broker: BrokerId, partition: PartitionName): string {
+  if (broker !== 0) return `broker ${broker}`
+  return partition === offsetsLog ? "the group coordinator" : partition
+}
 
 /** The first producer id of each transactional id needs no mention. */
 export const identityText = ({ ids }: Transactions, { producerId, producerEpoch }: Identity): string =>

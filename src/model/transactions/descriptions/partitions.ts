@@ -27,10 +27,8 @@ function deedOf(scene: Scene, request: Produce | WriteTxnMarkers): string | unde
   if (appendedTo(scene, request.partition)) {
     if (content.kind !== "marker") return `appends ${what}`
     const ended = writesIn(entries).filter(({ closed }) => closed?.offset === entries.length - 1)
-    return `appends ${what}, ${effectOf(
-      content,
-      ended.map(({ written }) => written.transaction),
-    )}`
+    const numbers = ended.map(({ written }) => written.transaction)
+    return `appends ${what}, ${effectOf(content, numbers)}`
   }
   const atLeader = after.calls[name]?.atLeader
   if (atLeader?.stage === "received") {
@@ -62,10 +60,15 @@ const transactionsText = (numbers: readonly number[]): string =>
 export const readNews = ({ transactions, before, after, action }: Scene): readonly Happening[] =>
   Object.entries(after.history.fetched)
     .filter(([partition, read]) => JSON.stringify(read) !== JSON.stringify(before.history.fetched[partition]))
-    .map(([partition, { records, end }]) => ({
-      who: `a ${transactions.rules.isolationLevel} consumer`,
-      does: `reads ${partition} up to ${transactions.rules.isolationLevel === "read_committed" && action !== "FinishRead" ? "its last stable offset" : "offset"} ${end}, and gets ${transactionsText(records.map((one) => one.transaction)) || "no record"}`,
-    }))
+    .map(([partition, { records, end }]) => {
+      const { isolationLevel } = transactions.rules
+      const limit = isolationLevel === "read_committed" && action !== "FinishRead" ? "its last stable offset" : "offset"
+      const received = transactionsText(records.map((one) => one.transaction)) || "no record"
+      return {
+        who: `a ${isolationLevel} consumer`,
+        does: `reads ${partition} up to ${limit} ${end}, and gets ${received}`,
+      }
+    })
 
 /** A fetch that has read the high watermark once, and will read it again. */
 export const slowReadNews = ({ before, after }: Scene): readonly Happening[] =>

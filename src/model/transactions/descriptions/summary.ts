@@ -1,5 +1,6 @@
 import type { Summary } from "../../../engine/index.ts"
 import { those } from "../../story-parts.ts"
+import { producerEpochMax } from "../config.ts"
 import { transactionLog } from "../entries.ts"
 import { groupSummary } from "../group/descriptions.ts"
 import type { LeaderLog } from "../logs.ts"
@@ -7,7 +8,7 @@ import type { Producer, View } from "../state.ts"
 import { protocolOf, type Transactions } from "../transactions.ts"
 import { contentsOf, entryText, newestLog, partitionLane, shortIdentity } from "./names.ts"
 
-const hasFewEpochs = ({ rules }: Transactions): boolean => rules.maxEpoch < 32767
+const hasFewEpochs = ({ rules }: Transactions): boolean => rules.maxEpoch < producerEpochMax
 
 export const legendOf = (transactions: Transactions): string =>
   those(
@@ -58,6 +59,9 @@ function logText(log: LeaderLog | undefined): string {
 }
 
 function producerText(transactions: Transactions, { status, identity, transaction }: Producer): string {
-  if (identity === null) return status === "absent" ? "" : status === "initialising" ? "starts" : status
+  if (identity === null) {
+    if (status === "absent") return ""
+    return status === "initialising" ? "starts" : status
+  }
   return `${shortIdentity(transactions, identity)}${transaction ? ` in t${transaction.number}` : ""}`
 }

@@ -7,7 +7,7 @@ import type { Call, Transactional, View } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
 import { memberError } from "./offsets-log.ts"
 
-/* Where the requests of the group meet those of transactions. */
+/* How offset commits are checked and acknowledged, inside and outside transactions. */
 
 /** The offset that a request commits. TxnOffsetCommit takes the way of a record, so it is a `Produce`. */
 export function offsetIn(request: Request): MemberOffset | null {

@@ -10,7 +10,7 @@ import { committedOffset } from "./offsets-log.ts"
 
 const consumer = "consumer {member}"
 
-/** Words for the actions of the group. `groupNews` tells what the minor ones have changed. */
+/** Descriptions of the actions of the group. `groupNews` tells what the minor ones have changed. */
 export const groupDeeds: Deeds = {
   MoveInputPartition: ["{group}", "assigns the input partition to consumer {member}"],
   ReplaceOwner: ["{group}", "finds that the owner has left, and assigns the input partition to consumer {member}"],

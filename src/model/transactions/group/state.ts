@@ -4,7 +4,7 @@ import type { MemberOffset } from "../entries.ts"
 export interface Member {
   /** The last generation of the group that it knows. */
   readonly generation: number
-  /** Whether it takes the input partition for its own. */
+  /** Whether it believes that it owns the input partition. */
   readonly isOwner: boolean
   /** The next input that a poll returns. Null until it has fetched the committed offset. */
   readonly position: number | null

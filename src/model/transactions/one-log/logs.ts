@@ -27,7 +27,10 @@ export const oneLog: Logs = {
       content,
       ...(at > 0 && { offsetDelta: at }),
     }))
-    return log ? log.entries.push(...(entries as Draft<LogEntry>[])) - batch.length : 0
+    if (!log) return 0
+    const firstOffset = log.entries.length
+    log.entries.push(...(entries as Draft<LogEntry>[]))
+    return firstOffset
   },
 }
 

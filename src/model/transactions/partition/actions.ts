@@ -127,8 +127,9 @@ function appendChecked(
 ): void {
   const { logs } = transactions
   const isEarly = isOutsideCall(call) && request.kind === "Produce" && overtakes(draft, broker, request)
-  const check =
-    (ofLog === "append" && (isEarly ? outOfOrder : refusalOfGroup(transactions, draft, broker, request))) || ofLog
+  let check = ofLog
+  if (ofLog === "append")
+    check = isEarly ? outOfOrder : (refusalOfGroup(transactions, draft, broker, request) ?? "append")
   if (check !== "append" && "error" in check) {
     answer(transactions, draft, call, check)
     return

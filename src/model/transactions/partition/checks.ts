@@ -110,5 +110,5 @@ const appendsLateMarker = (rules: Rules): boolean => rules.sameEpochMarker === "
 /** KAFKA-19999. */
 const refusesRepeatedMarker = (rules: Rules): boolean => rules.sameEpochMarker === "refused"
 
-/** Wrong: the marker of a replaced coordinator can end a later transaction. */
+/** A mutant: the marker of a replaced coordinator can end a later transaction. */
 const obeysOlderCoordinator = (rules: Rules): boolean => rules.olderCoordinator === "obeyed"

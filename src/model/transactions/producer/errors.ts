@@ -71,7 +71,7 @@ function fail(draft: Draft<Transactional>, producer: ProducerNumber): void {
 const cannotRaiseEpoch = (transactions: Transactions, producer: ProducerNumber): boolean =>
   protocolOf(transactions, producer) === "KIP-98" && transactions.rules.epochAfterFailure === "kept"
 
-/** The record's sequence number is used up. If the record was being retried, the producer dares not go on (Sender.runOnce). */
+/** The record's sequence number is used up. If the record was being retried, the producer fails (Sender.runOnce). */
 function giveUpInSameEpoch(transactions: Transactions, draft: Draft<Transactional>, call: Call<Produce>): void {
   const { producer, partition, written } = call.request
   Object.assign(draft.producers[producer]?.sequences ?? {}, { [partition]: written.sequence + 1 })

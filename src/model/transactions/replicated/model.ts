@@ -29,7 +29,7 @@ export const promptInTransactions = {
   verification: [{ from: null, actions: promptActions.verification }],
 } as const
 
-/** Transactions write to the first so many partitions. Each more multiplies the ways to begin one. */
+/** How many partitions transactions write to. Each further one multiplies the choices of BeginTransaction. */
 const dataPartitionsMax = 4
 
 /** The transactions of a cluster whose controller keeps the metadata that `metadataOf` finds. */

@@ -180,9 +180,9 @@ function beats({ servers }: ZooKeeperView, { replacedRules }: Ensemble, challeng
   return applyRule(replacedRules, "zabVote", { received, current }, isLaterVote)
 }
 
-/** A wrong model: a server that comes after the election cannot join. */
+/** A mutant: a server that comes after the election cannot join. */
 const refusesLatecomers = ({ synchronisation }: ZooKeeperBehaviour): boolean => synchronisation === "onlyAtElection"
 
-/** A wrong model: a follower that is ahead of its leader does not truncate. */
+/** A mutant: a follower that is ahead of its leader does not truncate. */
 const keepsExtraTransactions = ({ synchronisation }: ZooKeeperBehaviour): boolean =>
   synchronisation === "withoutTruncation"

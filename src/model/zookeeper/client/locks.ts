@@ -58,5 +58,5 @@ export function takeLock(
   if (isOwn) client.holdsLock = true
 }
 
-/** A wrong model: a client takes any node with its name for its own, also one of an earlier session. */
+/** A mutant: a client takes any node with its name for its own, also one of an earlier session. */
 const comparesNames = ({ lockOwner }: ZooKeeperBehaviour): boolean => lockOwner === "client"

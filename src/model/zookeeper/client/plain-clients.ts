@@ -42,7 +42,9 @@ export function plainClientActions(ensemble: Ensemble): readonly Action<ZooKeepe
       cites: ["zookeeper.connection-loss"],
       choices: each,
       guard: (state, { client }) => mustDisconnect(state, client),
-      effect: (draft, { client }) => void disconnect(draft, client),
+      effect: (draft, { client }) => {
+        disconnect(draft, client)
+      },
     }),
     sendsRequest("ClientWrites", "writes", each, ["zookeeper.version-check"], (by, left) => [
       { op: "setData", path: sharedPath, data: { by, left } satisfies Written, version: -1 },
@@ -103,6 +105,8 @@ function sendsRequest(
 
 type Creation = Client & { readonly mode: "plain" | "ephemeral" | "sequential" }
 
+const createFlags = { plain: {}, ephemeral: { ephemeral: true }, sequential: { sequential: true } }
+
 const createsNode = (each: readonly Client[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, Creation>("ClientCreates", {
     kind: "workload",
@@ -114,7 +118,7 @@ const createsNode = (each: readonly Client[]): Action<ZooKeeperState> =>
     guard: (state, { client }) => isIdle(state, client),
     effect: (draft, { client, mode }) => {
       const path = `${parentPath}/${mode === "sequential" ? "n" : client}`
-      const kind = mode === "plain" ? {} : mode === "ephemeral" ? { ephemeral: true } : { sequential: true }
+      const kind = createFlags[mode]
       request(draft, client, [{ op: "create", path, data: null, ...kind }], "create")
     },
   })

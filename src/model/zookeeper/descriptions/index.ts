@@ -16,7 +16,7 @@ import { answerNews, responseNews, sendingNews } from "./sendings.ts"
 import { newLeaderNews, planNews } from "./synchronisation.ts"
 import { type Scene, serverIds } from "./words.ts"
 
-/** How an ensemble is told: what its servers are called, and whether transactions matter or only who leads. */
+/** How an ensemble is described: what its servers are called, and whether transactions matter or only who leads. */
 interface Telling {
   readonly called: string
   readonly detail: "transactions" | "roles"
@@ -73,12 +73,12 @@ const roles = (scene: Scene): readonly Happening[] => [
 
 /** A leader acts before its followers, where a step does both. */
 function ofServers(scene: Scene, kinds: readonly News[]): readonly Happening[] {
-  const leads = (id: number): number => Number(roleText(scene.after, id) === "leads")
-  return serverIds(scene.after)
-    .toSorted((a, b) => leads(b) - leads(a))
-    .flatMap((id) => {
-      const isElected = leads(id) > 0 && roleText(scene.before, id) !== "leads"
-      const deeds = kinds.flatMap((news) => news(scene, id))
-      return deeds.map((does) => ({ who: `${scene.called} ${id}`, does, ...(isElected && { isTurn: true as const }) }))
-    })
+  const leads = (id: number): boolean => roleText(scene.after, id) === "leads"
+  const ids = serverIds(scene.after)
+  const leadersFirst = [...ids.filter(leads), ...ids.filter((id) => !leads(id))]
+  return leadersFirst.flatMap((id) => {
+    const isElected = leads(id) && roleText(scene.before, id) !== "leads"
+    const deeds = kinds.flatMap((news) => news(scene, id))
+    return deeds.map((does) => ({ who: `${scene.called} ${id}`, does, ...(isElected && { isTurn: true as const }) }))
+  })
 }

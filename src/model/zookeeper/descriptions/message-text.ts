@@ -12,8 +12,9 @@ export type Wording = Pick<Message, "name" | "content">
 
 /** `DIFF 1:3`, `a request (getData /shared)`. The names of packets need no article. */
 export function wordingText({ name, content }: Wording): string {
-  const article = /^[A-Z]/.test(name) ? "" : /^[aeiou]/.test(name) ? "an " : "a "
-  return `${article}${name}${content ? ` (${content})` : ""}`
+  const text = content ? `${name} (${content})` : name
+  if (/^[A-Z]/.test(name)) return text
+  return /^[aeiou]/.test(name) ? `an ${text}` : `a ${text}`
 }
 
 /** A packet between a leader and a learner, by its name in ZooKeeper. */

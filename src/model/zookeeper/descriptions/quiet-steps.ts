@@ -35,7 +35,7 @@ const ofClients: Readonly<Record<string, string>> = {
   ClientReceives: "receives a response or a watch event",
 }
 
-/** Words for a step that has changed nothing that the timeline shows. */
+/** Describes a step that has changed nothing that the timeline shows. */
 export function quietStep({ step: { action, choice }, called }: Scene): readonly Happening[] {
   const { server, leader, from, to, client } = choice as Readonly<Record<string, unknown>>
   const minor = (who: string, does: string | undefined): readonly Happening[] =>

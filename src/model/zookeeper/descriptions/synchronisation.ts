@@ -14,7 +14,9 @@ export function planNews({ before, after, step, called }: Scene, id: number): re
   const isForeign =
     counterOf(last) > 0 && !holds(server, last) && !zxidsOf([...peer.committedLog, ...peer.logQueue]).includes(last)
   const isAhead = counterOf(last) > 0 && last > server.lastProcessed
-  const remark = isForeign ? " (not in its own log)" : isAhead ? " (which it has not applied itself)" : ""
+  let remark = ""
+  if (isForeign) remark = " (not in its own log)"
+  else if (isAhead) remark = " (which it has not applied itself)"
   const packets = after.quorumChannels[linkName(serverProcess(id), serverProcess(learner))] ?? []
   const sent = packets.flatMap((packet) => ("txn" in packet ? [packet.txn.zxid] : []))
   const skipped = before.history.zkCommitted.filter((zxid) => zxid > last && !sent.includes(zxid))

@@ -7,7 +7,9 @@ import { peerOf } from "./peers.ts"
 export function epochTooLow({ behaviour }: Ensemble, own: number, accepted: readonly number[]): number | null {
   if (behaviour.epochChoice === "aboveAll") return null
   if (behaviour.epochChoice === "greatest") return Math.max(own, ...accepted)
-  return accepted.reduce((epoch, other) => (other > epoch ? other + 1 : epoch), own + 1)
+  let epoch = own + 1
+  for (const other of accepted) if (other > epoch) epoch = other + 1
+  return epoch
 }
 
 /** A leader synchronises learners before a quorum has acknowledged its epoch. */
@@ -27,5 +29,5 @@ export function keepUnwrittenEpoch(draft: ZooKeeperDraft, id: number, epoch: num
   server.acceptedEpoch = epoch
 }
 
-/** Wrong: a learner breaks its promise to a later leader. */
+/** A mutant: a learner breaks its promise to a later leader. */
 export const acceptsEarlierEpoch = ({ behaviour }: Ensemble): boolean => behaviour.earlierEpoch === "accepted"

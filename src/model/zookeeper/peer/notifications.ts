@@ -99,7 +99,8 @@ export function endElection(
 ): void {
   const peer = peerOf(draft, id)
   const isLeader = vote.leader === id
-  peer.state = isLeader ? "leading" : isVoter(ensemble, id) ? "following" : "observing"
+  if (isLeader) peer.state = "leading"
+  else peer.state = isVoter(ensemble, id) ? "following" : "observing"
   peer.phase = "discovery"
   peer.leader = isLeader ? null : vote.leader
   peer.election = castDraft(concluded(round, vote))

@@ -27,9 +27,12 @@ export const withContent = (node: Znode, changed: Partial<Content>): Znode => ({
   data: { ...contentOf(node), ...changed },
 })
 
+/** `ZooDefs.Perms.ALL`: one bit each for read, write, create, delete and admin. */
+const allPermissions = 31
+
 export const blankContent: Content = {
   bytes: new Uint8Array(),
-  acl: [{ permissions: 31, scheme: "world", id: "anyone" }],
+  acl: [{ permissions: allPermissions, scheme: "world", id: "anyone" }],
   aversion: 0,
   ctime: 0,
   mtime: 0,

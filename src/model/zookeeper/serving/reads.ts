@@ -39,7 +39,8 @@ export function read(
   const tree: Tree = fromDraft(draft.servers[id]?.tree ?? { nodes: {}, sessions: {} })
   const node = tree.nodes[path]
   if (watch && (node || op === "exists")) {
-    const name = watchName(op === "getChildren" ? "child" : node ? "data" : "exist", path)
+    const nodeWatch = node ? "data" : "exist"
+    const name = watchName(op === "getChildren" ? "child" : nodeWatch, path)
     armed[name] = op === "getChildren" ? (node?.pzxid ?? 0) : (node?.mzxid ?? 0)
     arm(draft, id, client, name)
   }
@@ -61,8 +62,11 @@ export function sendResponse(
   let at = channel.length
   while (overtakesEvents(behaviour) && at > 0 && channel[at - 1]?.kind === "WatchEvent") at -= 1
   send<ZkMessage>(draft.zkChannels, serverProcess(id), client, response)
-  if (at < channel.length - 1) channel.splice(at, 0, ...channel.splice(-1))
+  if (at < channel.length - 1) {
+    const overtaking = channel.splice(-1)
+    channel.splice(at, 0, ...overtaking)
+  }
 }
 
-/** A wrong model: a response overtakes the watch events before it. */
+/** A mutant: a response overtakes the watch events before it. */
 const overtakesEvents = ({ watches }: ZooKeeperBehaviour): boolean => watches === "replyFirst"

@@ -21,7 +21,7 @@ function summary(state: AsyncIsrState, config: Pick<AsyncIsrConfig, "pendingIsr"
   }
 }
 
-/** Words for steps that may change nothing which the timeline shows. */
+/** Descriptions of steps that may change nothing which the timeline shows. */
 const quietSteps: Deeds = {
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],
   ControllerHandleRequest: ["the controller", "receives the request for the ISR {isr}", "minor"],

@@ -1,7 +1,6 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
 import { missingRecord } from "./acknowledged-records-survive.ts"
 import { consumerSkipsRecord } from "./consumers-skip-nothing.ts"
-import { deletedTopicReturns } from "./returned-topics.ts"
 import {
   copyOf,
   isKraft,
@@ -10,6 +9,15 @@ import {
   type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
+
+/** This is how `auto.create.topics.enable` works, and operators are surprised all the same. */
+const deletedTopicReturns = sometimes<KafkaCluster>({
+  name: "a-deleted-topic-returns",
+  says: "A deleted topic is auto-created again, empty, by a client's request",
+  cites: ["kafka.auto-creation"],
+  isNotice: true,
+  reached: (before, after) => (after.history.returned?.length ?? 0) > (before.history.returned?.length ?? 0),
+})
 
 /**
  * Whether the leader of a partition lacks a record that was acknowledged with acks=all, or with acks=1. A broker that has

@@ -1,4 +1,4 @@
-import type { Model } from "../../engine/model.ts"
+import type { Image, Model, Symmetry } from "../../engine/model.ts"
 import { blameRules } from "../blame-rules.ts"
 import { affords, listed, withAftermath } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
@@ -29,7 +29,6 @@ import {
   zooKeeperChannelKeys,
   zooKeeperComponents,
 } from "./state.ts"
-import { clientsAreAlike } from "./symmetry.ts"
 
 /**
  * Builds the model `zookeeper`: an ensemble, its clients, and faults. By default the ensemble is stable, and no client is connected yet.
@@ -136,3 +135,31 @@ function allProcessLinks(clients: readonly ProcessName[], servers: number) {
     return !(clients.includes(from) && clients.includes(to))
   })
 }
+
+/** Replaces process names in a value, also within strings such as `client1>zk2`. */
+function renamed<T>(value: T, image: Image): T {
+  if (typeof value === "string") return value.replaceAll(/\w+/g, (word) => image(word)) as T
+  if (Array.isArray(value)) return value.map((part) => renamed(part, image)) as T
+  if (typeof value !== "object" || value === null) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [renamed(key, image), renamed(part, image)]),
+  ) as T
+}
+
+/**
+ * All plain clients behave the same. Servers do not: of two equally advanced ones, the one with the larger number is
+ * elected.
+ */
+const clientsAreAlike = (clients: readonly ProcessName[]): Symmetry<ZooKeeperState> => ({
+  of: "clients",
+  members: clients,
+  renaming: {
+    servers: { value: renamed },
+    zkClients: { entry: renamed, value: renamed },
+    links: { entry: renamed },
+    zkChannels: { entry: renamed, value: renamed },
+    peers: { value: renamed },
+    quorumChannels: { value: renamed },
+    history: { whole: renamed },
+  },
+})

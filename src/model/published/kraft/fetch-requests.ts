@@ -1,10 +1,10 @@
 import type { Action } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
 import { actionOfOne, receives } from "./define-actions.ts"
-import { newHighWatermark } from "./high-watermark.ts"
 import { endOf, endOfEpoch, hasPosition, type Position } from "./logs.ts"
 import { type ErrorCode, type FetchRequest, type FetchResponse, type FetchResult, send, wasSent } from "./messages.ts"
-import { type Entry, type KraftServer, type KraftState, serverIn } from "./state.ts"
+import { isQuorum } from "./quorum.ts"
+import { type Entry, type KraftServer, type KraftState, type ServerId, serverIds, serverIn } from "./state.ts"
 
 /**
  * Followers fetch one record at a time, and servers respond. A response is sent only once. If an equal one was sent before,
@@ -121,4 +121,23 @@ function acceptance(leader: KraftServer, request: FetchRequest, committed: numbe
     { mresult: "Ok", merror: null, mentries },
     Math.min(committed, request.mfetchOffset + 1),
   )
+}
+
+/**
+ * How many records a leader commits. It commits what a quorum has if the last of these records is of its own epoch.
+ * Records of earlier epochs are only committed with such a record.
+ */
+function newHighWatermark(
+  id: ServerId,
+  { log, currentEpoch, highWatermark }: KraftServer,
+  endOffset: KraftServer["endOffset"],
+  config: KraftConfig,
+): number {
+  const isReplicated = (offset: number): boolean =>
+    isQuorum(
+      serverIds(config).filter((server) => server === id || (endOffset[server] ?? 0) >= offset),
+      config,
+    )
+  const agreed = log.findLastIndex((_, index) => isReplicated(index + 1)) + 1
+  return log[agreed - 1]?.epoch === currentEpoch ? agreed : highWatermark
 }

@@ -1,12 +1,11 @@
 import type { Action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
 import { followerProcesses, leaderProcesses } from "./define-actions.ts"
-import { initialHistory } from "./initial-history.ts"
 import { broadcast, discard, type Of, send } from "./messages.ts"
 import { logProposals } from "./proposals.ts"
-import { connectedOf, isFormed } from "./quorum.ts"
+import { connectedOf, isFormed, sidsOf } from "./quorum.ts"
 import { loseLearner } from "./roles.ts"
-import { type ServerId, serverIn, type Txn, type ZabDraft, type ZabState } from "./state.ts"
+import { type ServerId, serverIn, type Txn, type ZabDraft, type ZabServer, type ZabState } from "./state.ts"
 import { acknowledged, isIndexOf, lastZxid, ownedBy, zxidToIndex } from "./txns.ts"
 
 /** Phase 2: a leader takes over the most recent history of a quorum, and its followers take it over from the leader. */
@@ -108,3 +107,26 @@ function adopted(own: readonly Txn[], { mhistory }: Of<"NEWLEADER">, { tail }: Z
   if (tail === "dropped") return [...mhistory]
   return [...mhistory, ...own.filter(({ zxid }) => mhistory.every((txn) => txn.zxid !== zxid))]
 }
+
+/**
+ * The history of the server that was in the latest epoch. Of several such servers, the one with the latest transaction
+ * counts. If there are still several, their histories are equal unless a choice is wrong. The specification leaves open
+ * which one is taken; here the result does not depend on server ids.
+ */
+function initialHistory(
+  { ackeRecv, history }: Pick<ZabServer, "ackeRecv" | "history">,
+  { initialHistory }: Pick<ZabConfig, "initialHistory">,
+): readonly Txn[] {
+  if (initialHistory === "own") return history
+  const all = sidsOf(ackeRecv).map((sid) => ackeRecv[sid] as ZabServer["ackeRecv"][ServerId])
+  return all.reduce((best, one) => (isMoreRecent(one, best) ? one : best)).peerHistory
+}
+
+type Summary = ZabServer["ackeRecv"][ServerId]
+
+function isMoreRecent(one: Summary, other: Summary): boolean {
+  const difference = one.peerLastEpoch - other.peerLastEpoch || lastZxid(one.peerHistory) - lastZxid(other.peerHistory)
+  return difference === 0 ? valuesOf(one) > valuesOf(other) : difference > 0
+}
+
+const valuesOf = ({ peerHistory }: Summary): string => peerHistory.map(({ zxid, value }) => `${zxid} ${value}`).join()

@@ -3,7 +3,7 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { emptyTree, fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { epochOf } from "../data/zxid.ts"
 import type { Ensemble } from "../ensemble.ts"
-import { serverOf } from "../servers.ts"
+import { lastLogged, serverOf } from "../servers.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
 import type { Txn, ZooKeeperDraft } from "../state.ts"
 import { applyNext } from "./broadcast.ts"
@@ -11,6 +11,7 @@ import { loseConnection } from "./connections.ts"
 import { appendToLog, fastForward, loadDatabase } from "./database.ts"
 import { freshPeer } from "./initial.ts"
 import {
+  adoptsLaterEpoch,
   closeSnapshotFiles,
   dropsUnloggedMemory,
   guessEpochs,
@@ -24,7 +25,7 @@ import {
 } from "./lifecycle.variants.ts"
 import { beginElection } from "./notifications.ts"
 import { peerOf, recordFault } from "./peers.ts"
-import { startRefusal } from "./start-checks.ts"
+import { replayLog } from "./replay-log.ts"
 import type { Peer } from "./state.ts"
 import { renewVoteConnections } from "./vote-connections.ts"
 
@@ -144,4 +145,24 @@ export function start(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): vo
   if (hasNoEpochFiles(behaviour)) guessEpochs(draft, behaviour, id)
   else server.currentEpoch = Math.max(server.currentEpoch, epochOf(server.lastProcessed))
   beginElection(draft, ensemble, id, null)
+}
+
+/** Why a server refuses to start from its disk, or null if it starts (`QuorumPeer.loadDataBase`). */
+function startRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
+  const epochs = hasNoEpochFiles(behaviour) ? null : epochRefusal(draft, behaviour, id)
+  if (epochs !== null) return epochs
+  const server = serverOf(draft, id)
+  const { orphan } = replayLog(fromDraft(server.snapshot), fromDraft(server.log), behaviour.replay)
+  return orphan === null ? null : `${orphan} is created below a node that is not there`
+}
+
+/** Compares the epoch files with the last transaction. */
+function epochRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
+  const server = serverOf(draft, id)
+  const { acceptedOnDisk, newerSnapshot } = peerOf(draft, id)
+  if ((acceptedOnDisk ?? server.acceptedEpoch) < server.currentEpoch)
+    return "it is of a later epoch than it has accepted"
+  if (adoptsLaterEpoch(behaviour, server)) return null
+  const last = Math.max(lastLogged(server), newerSnapshot?.zxid ?? 0)
+  return epochOf(last) > server.currentEpoch ? "its last transaction is of a later epoch than it is" : null
 }

@@ -11,7 +11,7 @@ export interface Io extends Host {
   readonly isTerminal: boolean
   /** Whether to use colours; no meaning depends on them alone. */
   readonly hasColour: boolean
-  /** Tells our own colours from those in a user's text. `harmless` sets and removes it. */
+  /** A random marker that tells our colour codes from those in a user's text. `escapeOutput` sets and removes it. */
   readonly seal?: string
   /** The characters of a line of results. */
   readonly width: number
@@ -35,7 +35,7 @@ export function paintFor({ hasColour, seal = "" }: Pick<Io, "hasColour" | "seal"
   return { strong: code(1, 22), faint: code(2, 22), good: code(32, 39), bad: code(31, 39) }
 }
 
-/** The same, but it prints each control character as text, except line breaks, tabs and our own colours. */
+/** Wraps an `Io` so that it escapes control characters, except line breaks, tabs and our own colours. */
 export function harmless(io: Io): Io {
   const seal = [1, 2, 3].map(() => `;${Math.floor(Math.random() * 10_000)}`).join("")
   const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")

@@ -6,6 +6,13 @@ import { columns, widest } from "../../support/columns.ts"
 import { wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
+/** In characters. The trigger and the workaround share this width, so that lines stay readable on a wide terminal. */
+const textWidthMax = 100
+const workaroundShare = 0.45
+
+/** With less room for the trigger, a bug is printed as a paragraph instead of a row. */
+const triggerWidthMin = 34
+
 /** The first later release without a bug. Those of ZooKeeper mode end with that mode. */
 export const fixAfter = (defect: Defect, { version }: Release): string | undefined =>
   nextFix(defect.releases ?? "none", version) ?? (modeOf(defect) === "zookeeper" ? "4.0.0" : undefined)
@@ -30,11 +37,11 @@ function rows(defects: readonly Defect[], release: Release, io: Io): readonly st
   const { strong, faint } = paintFor(io)
   const idWidth = widest(defects.map(label))
   const fixWidth = 8
-  const room = Math.min(100, io.width - idWidth - fixWidth - 8)
+  const room = Math.min(textWidthMax, io.width - idWidth - fixWidth - 8)
   const words = defects.flatMap(({ workaround = "" }) => workaround.split(" "))
-  const takesWidth = room - Math.max(Math.floor(room * 0.45), widest(words))
+  const takesWidth = room - Math.max(Math.floor(room * workaroundShare), widest(words))
   const widths = [idWidth, takesWidth, fixWidth, room - takesWidth]
-  const isNarrow = takesWidth < 34
+  const isNarrow = takesWidth < triggerWidthMin
   const row = (cells: readonly string[]): readonly string[] => {
     if (isNarrow) return wrapped(cells.filter((cell) => cell !== "").join(" · "), io.width, "  ", "    ")
     const parts = cells.map((cell, at) => wrapped(cell, widths[at] ?? 0))
@@ -67,7 +74,7 @@ function rest(defects: readonly Defect[], isNamed: boolean, io: Io): readonly st
   return wrapped(`${defects.length} more. ${counts.join(" ")}`, io.width, "", "  ")
 }
 
-/** Defects in their order, in at most so many lines if that can be done. As many as fit get a row. */
+/** Known bugs in the given order, in at most `height` lines if possible. As many as fit get a row. */
 export function defectTable(defects: readonly Defect[], release: Release, height: number, io: Io): readonly string[] {
   const table = (count: number, isNamed: boolean): readonly string[] => [
     ...(count === 0 ? [] : rows(defects.slice(0, count), release, io)),
@@ -75,7 +82,7 @@ export function defectTable(defects: readonly Defect[], release: Release, height
   ]
   const countFor = (isNamed: boolean): number =>
     defects.findLastIndex((_, at) => at < height && table(at + 1, isNamed).length <= height) + 1
-  // Names must not take the rows of defects that lose data.
+  // The list of names must not crowd out the rows of bugs that lose data.
   const losses = defects.filter(({ harm }) => harm === "records" || harm === "writes").length
   const isNamed = countFor(true) >= Math.max(1, losses)
   return table(countFor(isNamed), isNamed)

@@ -50,7 +50,8 @@ function verdictText(defect: Defect, release: Release): string {
   const product = productOf(defect)
   if (product !== release.product) return `This is a ${products[product]} bug; check your release with --${product}.`
   const has = isIn(defect, release)
-  return `${releaseName(release)} ${has === null ? "may have" : has ? "has" : "does not have"} it.`
+  if (has === null) return `${releaseName(release)} may have it.`
+  return `${releaseName(release)} ${has ? "has" : "does not have"} it.`
 }
 
 /** The usual causes of an error, then the matching bugs. Bugs of the given releases come first. */

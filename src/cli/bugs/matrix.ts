@@ -160,12 +160,8 @@ function remark(cell: Cell): string | undefined {
 }
 
 function outcome({ verdict, length, depth, states, affected }: Cell): string {
-  const said =
-    affected === null
-      ? ""
-      : affected
-        ? ", although the entry says that this version has it"
-        : ", although the entry says that this version does not have it"
+  const claim = affected ? "has it" : "does not have it"
+  const said = affected === null ? "" : `, although the entry says that this version ${claim}`
   switch (verdict) {
     case "found":
       return `found in ${counted(length ?? 0, "step")}${affected === true ? "" : said}`

@@ -42,7 +42,9 @@ export function releasesIn(
   if (kafka && zookeeper) refuse("expected --kafka or --zookeeper, found both. Ask about one at a time")
   if (mode !== undefined && !kafka) refuse("--mode is for --kafka")
   const given = kafka ?? zookeeper
-  const [more, words] = positionals.every(isRelease) ? [positionals, []] : [[], positionals]
+  const areReleases = positionals.every(isRelease)
+  const more = areReleases ? positionals : []
+  const words = areReleases ? [] : positionals
   if (given === undefined && more.length > 0) refuse(`write --kafka ${more[0]} or --zookeeper ${more[0]}`)
   const product = kafka ? "kafka" : "zookeeper"
   const texts = [...(given ?? []).flatMap((text) => text.split(/,|(?<=\w)\.\./)), ...more]
@@ -64,7 +66,7 @@ const modeFor = (text: string, version: string): Mode =>
 /** The last line of each major version of Kafka that has ended. */
 const lastLines = ["0.11.0", "1.1", "2.8", "3.9"]
 
-/** A line stands for its first release. */
+/** Parses and validates a version. A release line such as 3.9 means its first release, 3.9.0. */
 function known(text: string, product: Release["product"], root: string): string {
   const { version = "", product: named = product } = releaseNamed(text) ?? {}
   if (!version.includes(".") || named !== product)
@@ -74,7 +76,8 @@ function known(text: string, product: Release["product"], root: string): string 
   const lines = profileNames(root).flatMap((name) =>
     name.startsWith(product) ? lineOf(name.slice(product.length + 1)) : [],
   )
-  const [first = "0.0", last = "0.0"] = [lines[0], lines.at(-1)]
+  const first = lines[0] ?? "0.0"
+  const last = lines.at(-1) ?? "0.0"
   const end = lastLines.find((one) => product === "kafka" && one.split(".")[0] === version.split(".")[0]) ?? last
   if (compareVersions(version, first) < 0 || compareVersions(lineOf(version), end) > 0)
     refuse(`--${product}: expected a release of Apache ${products[product]} from ${first} to ${last}, found ${text}`)

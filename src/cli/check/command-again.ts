@@ -2,7 +2,7 @@ import type { Checked } from "../../commands/check/outcome.ts"
 import { commandLine } from "../../support/command-line.ts"
 import type { CheckRequest } from "./run-options.ts"
 
-/** What of a request is repeated in the commands that make the check again, or continue it. */
+/** The options that a printed command needs to rerun or resume a check. */
 export type Repeated = Pick<
   CheckRequest,
   | "overrides"

@@ -42,7 +42,7 @@ function actionLines(coverage: Coverage, io: Io): readonly string[] {
   ]
 }
 
-/** What there is to know of a graph of states that was searched. */
+/** Statistics of the state graph of an exhaustive search. */
 function searchLines(
   { graph, coverage, symmetry, learned, bytesPerState, workers, states }: ExhaustiveReport,
   io: Io,
@@ -119,10 +119,16 @@ function sweepText(sweep: SweepReport, isInFull: boolean): string {
   return `Swept: ${what}, ${depth} (${size}).${leftOutText(sweep)}${more}`
 }
 
+/** A short check is too small a sample for the warning about few states. */
+const runsToWarn = 100
+
+/** With more steps than this for each distinct state, the runs mostly repeat each other. */
+const stepsPerStateMax = 10
+
 /** Warns if many random runs kept visiting the same few states. */
 export function fewStatesWarnings({ report }: Outcome): readonly string[] {
   const { distinct } = report.states
-  if (report.engine !== "random" || report.runs < 100 || 10 * distinct >= report.steps) return []
+  if (report.engine !== "random" || report.runs < runsToWarn || stepsPerStateMax * distinct >= report.steps) return []
   return [
     `${counted(report.runs, "run")} saw only ${counted(distinct, "distinct state")}. Larger budgets would test more than further runs.`,
   ]

@@ -54,11 +54,7 @@ function markOf({ verdict }: PropertyReport, checked: Checked, paint: Paint): st
 
 function outcome({ kind, verdict, runs }: PropertyReport): string {
   if (kind === "sometimes")
-    return verdict === "reached"
-      ? runs === undefined
-        ? " (reached)"
-        : ` (in ${counted(runs, "run")})`
-      : ` (${verdict})`
+    return verdict === "reached" && runs !== undefined ? ` (in ${counted(runs, "run")})` : ` (${verdict})`
   if (verdict === "violated" || verdict === "undecided") return ` (${verdict})`
   if (verdict === "not-judged") return " (not checked)"
   return kind === "afterHealing" && runs !== undefined ? ` (checked in ${counted(runs, "run")})` : ""

@@ -69,7 +69,8 @@ function reportLines(
       ...explanationLines(explained[index] ?? [], io),
     ]),
     ...(isViolated ? ["", ...otherProperties(checked), ...sizeLines(checked, io)] : []),
-    ...(isDetailed ? detailLines(checked, io) : isViolated ? [] : overviewLines(checked, detail, io)),
+    ...(isDetailed ? detailLines(checked, io) : []),
+    ...(isDetailed || isViolated ? [] : overviewLines(checked, detail, io)),
     ...(isViolated ? [] : allowedLossLines(checked, detail, io)),
     ...(isDetailed
       ? nameLines("Bugs of this release that are not modelled", unmodelledIn(checked.scenario), io, screenLines)
@@ -163,12 +164,9 @@ function explanationLines(explained: readonly Explanation[], io: Io): readonly s
 export function lengthText({ length, shortest, shrunkFrom, shrinkingStopped, searchedTo = 0 }: Violation): string {
   const early = shrinkingStopped === true ? ", until the run was stopped" : ""
   const shrunk = shrunkFrom === undefined ? "" : ` (shrunk from ${shrunkFrom}${early})`
-  const shorter =
-    shortest === true
-      ? "No shorter trace exists."
-      : searchedTo > 0
-        ? `No trace of up to ${counted(searchedTo, "step")} exists.`
-        : "A shorter trace may exist."
+  let shorter = "A shorter trace may exist."
+  if (shortest === true) shorter = "No shorter trace exists."
+  else if (searchedTo > 0) shorter = `No trace of up to ${counted(searchedTo, "step")} exists.`
   const isLong = shortest !== true && shrunkFrom !== undefined && length > shortLength
   const limited = isLong ? " A limit ended the shrinking; replay --shrink continues on the saved trace." : ""
   return `in ${counted(length, "step")}${shrunk}. ${shorter}${limited}`
@@ -184,9 +182,12 @@ function moreLines({ steps, changes }: Shown, traceFiles: readonly string[], io:
   return flags.length === 0 ? [] : wrapped(`See more: ${flags.join(", ")}`, io.width, "", "  ")
 }
 
-/** Whether random runs passed that met many states again. There are so few then that a search can visit them all. */
+/** If a smaller share of the steps finds a new state, the state space is probably small enough to visit in full. */
+const newStateShareMax = 0.8
+
+/** Whether to suggest an exhaustive search after random runs have passed. */
 const isSearchable = ({ verdict, report, scenario }: Checked): boolean =>
   verdict === "passed" &&
   scenario.variations.length === 0 &&
   report.engine === "random" &&
-  report.states.distinct < 0.8 * report.steps
+  report.states.distinct < newStateShareMax * report.steps

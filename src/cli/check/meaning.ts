@@ -56,7 +56,7 @@ function qualified(plain: string, checked: Checked): string {
   return [...sentences, ...(isFine(verdict) && system.assumes ? [system.assumes] : [])].join(" ")
 }
 
-/** What a verdict means, with what is proved where not all is, and the odds where states were told apart by their hashes. */
+/** Explains a verdict, with the depth that an unfinished search has proved, and the probability of a hash collision. */
 export function meaningOf(checked: Checked): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable

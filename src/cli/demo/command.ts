@@ -1,5 +1,9 @@
 import { relative } from "node:path"
 import type { Checked } from "../../commands/check/outcome.ts"
+import { rollingRestart, someFail } from "../../commands/survive/failures.ts"
+import { understand } from "../../commands/survive/interpret/understand.ts"
+import { kindsOf } from "../../commands/survive/kinds.ts"
+import { rowOf } from "../../commands/survive/rows.ts"
 import type { Violation } from "../../engine/index.ts"
 import { scenarioFile } from "../../formats/spec/find-scenario.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
@@ -17,8 +21,8 @@ import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
 import { storyOnly, traceLines } from "../print/violation-lines.ts"
 import { quorumLines } from "../quorum/command.ts"
+import { failureTable } from "../survive/table.ts"
 import { demoHelp } from "./help.ts"
-import { usualFailures } from "./usual-failures.ts"
 
 /** The bug that `npm start` shows: records lost by truncating to the high watermark. */
 export const kip101: Demonstration = {
@@ -147,4 +151,15 @@ function nextLines({ io: { program }, root, demonstration: { scenario } }: Conte
     ["help", "all commands"],
   ] as const
   return columns(commands.map(([command, says]) => [`  ${program} ${command}`, says]))
+}
+
+/** What the default cluster does after the failures that happen most. */
+function usualFailures(io: Io): readonly string[] {
+  const failures = [someFail("broker", 1), someFail("broker", 2), someFail("zookeeper", 1), rollingRestart]
+  const rows = understand([], {}).flatMap(({ layout }) =>
+    kindsOf(layout.topics).flatMap((kind) => failures.map((failure) => rowOf(layout, kind, failure))),
+  )
+  const why =
+    "A write with acks=all needs two live replicas, because min.insync.replicas=2. A new topic needs a broker for each replica."
+  return [...failureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapped(why, io.width - 2)]
 }

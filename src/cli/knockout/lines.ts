@@ -96,7 +96,8 @@ function matrixLines(
 
 function cell({ here, broken, isPossible }: KnockoutRow, name: string, files: readonly string[]): string {
   const known = broken.find(({ property }) => property === name)
-  if (known === undefined) return !isPossible ? "" : here === null || here.isCut ? "?" : "·"
+  if (known === undefined && !isPossible) return ""
+  if (known === undefined) return here === null || here.isCut ? "?" : "·"
   const { length, shortest, file, by } = known
   return `${length}${shortest ? "!" : ""}${file === null ? "" : letter(files.indexOf(placeText(file, by)))}`
 }

@@ -63,13 +63,15 @@ function betterOf(one: ShardFile, other: ShardFile): ShardFile {
       "FILE",
       `${other.file}: ${one.file} is shard ${one.index}/${one.count} too, and has different results. Run all shards with the same build of Quorate`,
     )
-  return (worthOf(other) - worthOf(one) || other.steps - one.steps) > 0 ? other : one
+  if (worthOf(other) !== worthOf(one)) return worthOf(other) > worthOf(one) ? other : one
+  return other.steps > one.steps ? other : one
 }
 
-/** A shard that was stopped counts only if it had found a violation, or if its `--budget` was over. */
+/** Higher is better, and 0 is unusable. A stopped shard counts only if it had found a violation, or if its `--budget` was over. */
 function worthOf({ stopped, isBroken }: ShardFile): number {
   if (stopped === null) return 3
-  return isBroken ? 2 : Number(stopped === "time")
+  if (isBroken) return 2
+  return stopped === "time" ? 1 : 0
 }
 
 function refuseMissing(byIndex: ReadonlyMap<number, ShardFile>, count: number): void {

@@ -72,12 +72,9 @@ export function placesOf(text: string, { areGroups, weights }: Votes): Places {
 export function placesLine({ servers, places, quorum, failuresTolerated, placesThatMayFail }: Places): string {
   const all = places.length
   const few = placesThatMayFail.join(" or ")
-  const which =
-    placesThatMayFail.length === all
-      ? "any one site may fail"
-      : placesThatMayFail.length === 0
-        ? "no site may fail"
-        : `only site ${few} may fail`
+  let which = `only site ${few} may fail`
+  if (placesThatMayFail.length === all) which = "any one site may fail"
+  else if (placesThatMayFail.length === 0) which = "no site may fail"
   const any = counted(failuresTolerated, "server")
   return `${places.join("+")}: ${quorum} of ${servers} servers can decide, any ${any} may fail; ${which}`
 }

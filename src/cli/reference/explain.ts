@@ -129,7 +129,7 @@ function explanation(term: Term, { io, root, systems }: Context) {
   const { strong, faint } = paintFor(io)
   const { model, steps: all } = runOf(term, systems)
   const { where } = term
-  // At the end, things can go on that no timeline tells.
+  // Drops the minor steps at the end, which the timeline does not show.
   const last = storyOf(model, { steps: all, where }).steps.findLast(({ isMinor }) => !isMinor)
   const steps = all.slice(0, last?.last ?? all.length)
   const rules = readRules(join(root, "spec/rules")).filter(({ id }) => term.rules.includes(id))

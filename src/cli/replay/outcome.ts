@@ -26,9 +26,11 @@ export interface Replayed {
   readonly knownBugs: readonly Defect[]
 }
 
-/** A tick says that something is shown. Steps that are merely harmless show nothing, although they are no failure. */
-export const markOf = ({ verdict, exitCode }: Outcome): "✓" | "✗" | "-" =>
-  exitCode !== 0 ? "✗" : verdict === "fixed" || verdict === "reached" ? "✓" : "-"
+/** A tick needs evidence. Steps that merely avoid the violation are neither evidence nor a failure, so they get a dash. */
+export function markOf({ verdict, exitCode }: Outcome): "✓" | "✗" | "-" {
+  if (exitCode !== 0) return "✗"
+  return verdict === "fixed" || verdict === "reached" ? "✓" : "-"
+}
 
 const notFixed = {
   fixed: [],

@@ -109,8 +109,10 @@ export const deviationLines = ({ topic, fields, real, model }: Deviation): reado
   `    model: ${sideText(model)}`,
 ]
 
-const stepOf = (staged: Staged): number | null =>
-  staged.answer === "differs" ? staged.cue.step : staged.answer === "reproduced" ? null : staged.step
+function stepOf(staged: Staged): number | null {
+  if (staged.answer === "reproduced") return null
+  return staged.answer === "differs" ? staged.cue.step : staged.step
+}
 
 function answerText(staged: Staged): readonly [verdict: string, why: string] {
   const step = stepOf(staged)

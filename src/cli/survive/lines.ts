@@ -1,9 +1,11 @@
+import { type Cluster, modelledMost } from "../../commands/survive/cluster.ts"
 import { someFail } from "../../commands/survive/failures.ts"
 import { kindNames, mainKindOf } from "../../commands/survive/layout.ts"
 import type { Loss } from "../../commands/survive/losses.ts"
 import type { Row } from "../../commands/survive/rows.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import { verdictOn } from "../../commands/survive/verdict.ts"
+import { commandLine } from "../../support/command-line.ts"
 import { counted, wrapped } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { adviceLines } from "./advice.ts"
@@ -11,7 +13,6 @@ import { atRiskLines } from "./at-risk.ts"
 import { downtimeTexts } from "./downtime.ts"
 import { assumedLines, noteLines, readingLines } from "./reading.ts"
 import { releaseTexts } from "./release.ts"
-import { fullSearch } from "./search.ts"
 import { hasOrders, lossLines, requirementLines, requirementStory, wasSearched } from "./stories.ts"
 import { failureTable, isUnavoidable } from "./table.ts"
 import { describe, explanations, otherTables, otherTitle } from "./text.ts"
@@ -106,3 +107,35 @@ const overlapLines = ({ survival }: Answer, io: Io): readonly string[] => [
   "These results assume that the cluster settles after each event. To check overlapping failures:",
   `  ${fullSearch(io.program, survival.cluster)}`,
 ]
+
+/** The command that searches for events that overlap, in the same cluster. */
+function fullSearch(program: string, cluster: Cluster): string {
+  const { brokers, replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = cluster
+  if (brokers === 0 && metadata.kind === "zookeeper") {
+    const { servers, groups, weights } = metadata
+    const own = Object.entries({ groups, weights, profile: profiles?.zookeeper }).flatMap(([name, value]) =>
+      value === undefined ? [] : ["--set", `zookeeper.${name}=${JSON.stringify(value)}`],
+    )
+    return commandLine(program, "check", "ensemble", "--set", `servers=${servers}`, ...own)
+  }
+  const topic = `{partitions: 1, replicationFactor: ${Math.min(replicationFactor, brokers, modelledMost)}, minInsyncReplicas: ${Math.min(minInsyncReplicas, modelledMost)}}`
+  const settings = [
+    `kafka.brokers=${Math.min(brokers, modelledMost)}`,
+    `kafka.topics={orders: ${topic}}`,
+    `kafka.uncleanElection=${uncleanElection ? "on" : "off"}`,
+    ...(profiles?.kafka === undefined ? [] : [`kafka.profile=${profiles.kafka}`]),
+    "budgets.brokerCrashes=3",
+    ...(metadata.kind === "zookeeper" ? [`zookeeper.servers=${metadata.servers}`] : []),
+  ]
+  const scenario = metadata.kind === "zookeeper" ? "smallest" : "usual-faults-kraft"
+  const engine = metadata.kind === "zookeeper" ? [] : ["--engine", "exhaustive"]
+  return commandLine(
+    program,
+    "check",
+    scenario,
+    ...engine,
+    "--budget",
+    "10m",
+    ...settings.flatMap((one) => ["--set", one]),
+  )
+}

@@ -41,13 +41,13 @@ const coverage = (topics: readonly string[]): string =>
 /** A search that found no topic to begin with says nothing. */
 export const wasSearched = ({ covers }: Loss): boolean => covers.length > 0
 
-/** The other kinds have one timeline each. */
+/** Whether all event orders are searched for this kind of loss. The other kinds try one fixed timeline. */
 export const hasOrders = ({ kind }: Loss): boolean => kind === "failures" || kind === "lostDisk"
 
 /** A write, a failure and a return. */
 const shortestStory = 3
 
-/** Why it says little that a search has found no loss. */
+/** Why a search that found no loss is inconclusive. Undefined if it is conclusive. */
 export function doubtAbout(loss: Loss, { survival: { events }, doubts, layout }: Answer): string | undefined {
   if (loss.story !== null) return undefined
   if (mistakesOf(layout).length > 0 && !hasQuorum(layout)) return "the quorum does not form"
@@ -156,6 +156,9 @@ export const requirementStory = (judged: Judged, survival: Survival, io: Io): re
       ]
     : []
 
+/** In characters. An event's text gets the room that its number and the partition's state leave. */
+const timelineWidths = { number: 5, eventMin: 30, state: 42 } as const
+
 function storyLines(
   story: readonly Chapter[],
   ending: string,
@@ -169,7 +172,7 @@ function storyLines(
       leader === null ? "no leader" : `leader ${leader}, ${system === "kafka" ? "ISR" : "quorum"} ${isr.join()}`
     return isLast ? `${state}: ${bad(ending)}` : state
   })
-  const most = Math.max(30, width - 5 - 42)
+  const most = Math.max(timelineWidths.eventMin, width - timelineWidths.number - timelineWidths.state)
   const column = Math.min(most, widest(story.map(({ event }) => event)))
   const rows = story.flatMap(({ event }, index) =>
     wrapped(event, column).map((line, at, { length }) => [

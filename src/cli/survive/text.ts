@@ -46,9 +46,10 @@ function quorumText({ metadata }: Cluster, layout: Layout): string {
     return counted(metadata.servers, "ZooKeeper server") + groups
   }
   const combined = brokersOf(layout).filter(({ seat }) => seat !== undefined).length
-  const where =
-    combined === 0 ? "" : combined === metadata.controllers ? " on brokers" : `, ${combined} of them on brokers`
-  return counted(metadata.controllers, "controller") + where
+  const controllers = counted(metadata.controllers, "controller")
+  if (combined === 0) return controllers
+  if (combined === metadata.controllers) return `${controllers} on brokers`
+  return `${controllers}, ${combined} of them on brokers`
 }
 
 const copies = ({ replicationFactor, minInsyncReplicas }: TopicSettings): string =>

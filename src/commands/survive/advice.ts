@@ -54,7 +54,7 @@ export function adviceFor(whole: Layout, kind: Kind, events: number): Advice | n
   }
   // A missing address costs nothing to add, so it comes before more brokers.
   const rank = ({ says }: Failure): number =>
-    Number(!(says.includes("ZooKeeper") && layout.servers.some(({ unknownSeats }) => unknownSeats)))
+    says.includes("ZooKeeper") && layout.servers.some(({ unknownSeats }) => unknownSeats) ? 0 : 1
   const ordered = [...failures.entries()].sort(([, a], [, b]) => rank(a) - rank(b))
   for (const part of parts.filter((one) => one !== "transactions" || layout.usesTransactions))
     for (const [index, failure] of ordered) {
@@ -66,7 +66,7 @@ export function adviceFor(whole: Layout, kind: Kind, events: number): Advice | n
 }
 
 /**
- * Advice is about what fails alone. Nobody adds servers for a second failure while the first one does harm. No configuration
+ * Advice covers only single failures. Nobody adds servers for a second failure while the first one does harm. No configuration
  * helps a broker without clients.
  */
 export const isFirst = (fails: string): boolean => /^(nothing|1 (?!broker cut off)|rolling)/.test(fails)

@@ -32,8 +32,11 @@ export interface TopicAtRisk {
   readonly risks: readonly [Risk, ...Risk[]]
 }
 
-const harmOf = ({ keepsRecords, reads, writes }: Fate): Harm | undefined =>
-  harms[[keepsRecords, reads, writes].indexOf(false)]
+function harmOf({ keepsRecords, reads, writes }: Fate): Harm | undefined {
+  if (!keepsRecords) return "records"
+  if (!reads) return "reads"
+  return writes ? undefined : "writes"
+}
 
 /** A harm to a group of partitions, by the failure of the broker or the rack of the replica at some position. */
 interface Weakness extends Pick<Risk, "cause" | "harm"> {

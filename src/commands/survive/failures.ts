@@ -13,10 +13,8 @@ import {
   type Server,
   votersOf,
 } from "./layout.ts"
-import type { Placement } from "./placements.ts"
-import { firstLike, rackTraitsOf, traitsOf } from "./placements.ts"
+import { firstLike, type Placement, rackTraitsOf, traitsOf } from "./placements.ts"
 import type { Incident } from "./runs/run.ts"
-import { selections } from "./selections.ts"
 
 /** The cluster that a failure meets, and the brokers of the partition that is watched, with its leader first. */
 export interface Scope {
@@ -165,15 +163,17 @@ export const both = (says: string, first: Failure, second: Failure): Failure => 
 const downAfter = (down: readonly Server[], { does, servers }: Incident): readonly Server[] =>
   does.startsWith("comeBack") ? down.filter((one) => !servers.includes(one)) : [...down, ...servers]
 
-/** The running processes of a kind. Those of one pool can stand for each other. Replicas have pools of their own. */
+/** A voter's rack matters if a rack fails too. A larger quorum would have too many cases, so its racks are ignored. */
+const votersByRackMax = 9
+
+/** The running processes of a kind, in pools of interchangeable ones. Replicas have pools of their own. */
 function poolsOf({ layout, replicas, down, placement }: Scope, kind: Server["kind"]): readonly (readonly Server[])[] {
   const { metadata } = layout
   const running = (kind === "broker" ? brokersOf(layout) : votersOf(layout)).filter((one) => !down.includes(one))
   // ZooKeeper's servers differ in whether they lead, and in their groups. The last one leads at first.
   const isUnique = ({ seat }: Server): boolean =>
     metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctSeats(layout) || seat === metadata.servers)
-  // The rack of a voter matters if a rack fails too. A quorum of dozens would have too many choices for that.
-  const isSmall = votersOf(layout).length <= 9
+  const isSmall = votersOf(layout).length <= votersByRackMax
   const rackOf = ({ seat, rack }: Server): string | undefined => (isSmall && seat !== undefined ? rack : "")
   const others = groupedBy(
     running.filter((one) => !replicas.includes(one)),
@@ -200,4 +200,19 @@ function choicesOf(scope: Scope, kind: Server["kind"], count: number): readonly 
     ranks.map((rank) => servers.toSorted((a, b) => rank(a) - rank(b))),
   )
   return [...groupedBy(orders, (servers) => servers.map(nameOf).join()).values()].map(([first]) => first)
+}
+
+/**
+ * The ways to take so many items out of some pools. The items of one pool can stand for each other, so each pool gives its first
+ * ones. If there are too few items, it takes all.
+ */
+function selections<T>(pools: readonly (readonly T[])[], count: number): readonly (readonly T[])[] {
+  const [pool, ...others] = pools
+  if (pool === undefined || count === 0) return [[]]
+  const elsewhere = others.reduce((sum, { length }) => sum + length, 0)
+  const most = Math.min(pool.length, count)
+  const least = Math.min(most, Math.max(0, count - elsewhere))
+  return Array.from({ length: most - least + 1 }, (_, fewer) => most - fewer).flatMap((taken) =>
+    selections(others, count - taken).map((rest) => [...pool.slice(0, taken), ...rest]),
+  )
 }

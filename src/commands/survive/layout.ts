@@ -5,7 +5,7 @@ import { seatsOf } from "../../model/zookeeper/groups.ts"
 import type { Cluster, Metadata, TopicSettings } from "./cluster.ts"
 import type { ObservedPartition } from "./files/setting.ts"
 
-/** A process that can fail. A combined node is one broker with a seat, so it fails as a whole. */
+/** A process that can fail. A combined node is one broker that is also a voter, so it fails as a whole. */
 export interface Server {
   readonly kind: "broker" | "controller" | "zookeeper"
   readonly id: number

@@ -39,13 +39,13 @@ export function lossesOf(layout: Layout, kinds: readonly Kind[], events: number)
   const topicsOf = ({ topics }: Start, kind: LossKind): Kind["topics"] =>
     topics.filter((topic) => kind !== "acks1" || own.has(topic))
   const searched: (Start & Found)[] = []
-  // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter story.
+  // There are many ways to be out of sync. Each is searched only as far as it can add a topic, or a shorter timeline.
   const limitFor = (start: Start, kind: LossKind): number => {
     const losing = searched.filter((one) => one[kind] !== undefined)
     const known = new Set(losing.flatMap(({ topics }) => topics))
     const lengths = losing.flatMap((one) => (one.isPresent ? (one[kind]?.length ?? []) : []))
     if (start.topics.some((topic) => !known.has(topic))) return events
-    if (kind === "power" || kind === "acks1") return Number(start.isPresent && lengths.length === 0)
+    if (kind === "power" || kind === "acks1") return start.isPresent && lengths.length === 0 ? 1 : 0
     return start.isPresent ? Math.min(events + 1, ...lengths) - 1 : 0
   }
   const rank = ({ isPresent, run }: Start): number =>
@@ -85,7 +85,7 @@ function startsOf(given: Layout, kind: Kind): readonly Start[] {
   const now = { ...given, servers: given.servers.map(({ rack: _, ...server }) => server) }
   const healthy = { ...given, servers: now.servers.map(({ isDown: _, ...server }) => server) }
   const topics = kind.topics.filter((topic) => canExist(given, topic))
-  // During a reassignment, a topic shows more copies than it will have.
+  // During a reassignment, a topic shows more replicas than it will have.
   const replicationFactor = Math.min(kind.settings.replicationFactor, modelledMost)
   const possible = groupsOf(healthy, topics.length === 0 ? [] : [{ ...kind.settings, replicationFactor, name: null }])
   const present = groupsOf(now, topics).map(({ example, members }) => ({

@@ -78,7 +78,11 @@ function fewestAfter(run: Run, { does, servers }: Incident): number {
     []
   const needsWrite = does !== "write" && acknowledgedRecords(situation).length === 0
   const rejoins = does === "comeBack" && inSync.length > 0
-  return inSync.length + Number(rejoins) + Number(needsWrite) + Number(inSync.length > 0 && !placement.uncleanElection)
+  let needed = inSync.length
+  if (rejoins) needed += 1
+  if (needsWrite) needed += 1
+  if (inSync.length > 0 && !placement.uncleanElection) needed += 1
+  return needed
 }
 
 /** Of the incidents that do the same to replicas in the same state, the first. */
@@ -98,11 +102,12 @@ function canLose({ run, hasWritten, hasLostDisk }: Node, { does, losesDisk }: In
 }
 
 function isNew(known: Set<string>, text: string): boolean {
-  const size = known.size
-  return known.add(text).size > size
+  if (known.has(text)) return false
+  known.add(text)
+  return true
 }
 
-/** What decides how a cluster at rest continues, as a text. Two situations with the same text are taken for one. */
+/** The key of a settled cluster. It has all that decides how the cluster continues, so equal keys are searched once. */
 function outline({ run, hasWritten, hasLostDisk }: Node, isSymmetric: boolean): string {
   const { situation } = run
   const copies = isSymmetric ? copiesIn(run).toSorted() : copiesIn(run)

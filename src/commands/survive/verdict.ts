@@ -8,8 +8,8 @@ import { failureIn, NotInCluster } from "./required-failure.ts"
 import { type Judged, judged } from "./requirement.ts"
 
 /**
- * Checks a requirement, and consults the doubts. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.
- * Otherwise it is undecided, and names the doubts that change the result.
+ * Checks a requirement, despite gaps in the input. A ✓ must also hold for the worst cluster that the input allows, and a ✗ for the best.
+ * Otherwise it is undecided, and names the gaps that change the result.
  */
 export function verdictOn({ layout, doubts, leaning }: Understood, requires: string, failure: Failure): Judged {
   const judge = isEnsemble(layout) ? judgedEnsemble : judged

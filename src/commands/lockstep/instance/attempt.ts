@@ -60,11 +60,14 @@ export function attemptsAt(follower: Follower, scene: Scene): (schedule: Schedul
 const cannotFollow: Mismatch = { kind: "state", fields: ["event"] }
 
 /** The recorder kills a broker that is locked out. */
-const withoutLockedOut = (instance: Instance, situation: Situation, scene: Scene): Situation =>
-  (scene.round.lockedOut ?? []).reduce((now, id) => {
+function withoutLockedOut(instance: Instance, situation: Situation, scene: Scene): Situation {
+  let now = situation
+  for (const id of scene.round.lockedOut ?? []) {
     const killed = afterServerEvent(instance, now, { is: "kill", role: "broker", id }, scene)
-    return killed ? atRest(instance, killed, { winner: scene.winner }) : now
-  }, situation)
+    if (killed) now = atRest(instance, killed, { winner: scene.winner })
+  }
+  return now
+}
 
 /** Nothing, if nobody could describe the real cluster. */
 function seenInModel(instance: Instance, { state }: Situation, { round, paused }: Scene): Omit<Seen, "lockedOut"> {

@@ -40,8 +40,9 @@ const ofZooKeeper = {
 /** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
 function withPauses({ atRest, mode }: Instance, situation: Situation, { paused, hasQuorum }: Scene): Situation {
   const { links, budgets } = atRest.state
-  const ofQuorum = mode === "zookeeper" ? paused.quorum.map(serverProcess) : hasQuorum ? [] : [controllerProcess]
-  const silent = [...paused.broker.map(brokerProcess), ...ofQuorum]
+  const silent: string[] = paused.broker.map(brokerProcess)
+  if (mode === "zookeeper") silent.push(...paused.quorum.map(serverProcess))
+  else if (!hasQuorum) silent.push(controllerProcess)
   const state = frozen({ ...situation.state, links, budgets })
   const healed = { ...situation, state, hasQuorum: hasQuorum || mode === "zookeeper" }
   return withCuts(healed, (process) => silent.includes(process))

@@ -62,11 +62,12 @@ const partitionsMax = 8
 
 /** How many partitions a topic would have at most, if every request were accepted. */
 function partitionsOf(scenes: readonly Scene[], topic: string): number {
-  const most = scenes.reduce((largest, { round, before }) => {
+  let most = 1
+  for (const { round, before } of scenes) {
     const request = ofTopic(round.requests, topic)
-    if (request?.is === "create") return Math.max(largest, request.assignment.length)
-    return request?.is === "add-partition" ? Math.max(largest, (ofTopic(before, topic)?.length ?? 0) + 1) : largest
-  }, 1)
+    if (request?.is === "create") most = Math.max(most, request.assignment.length)
+    if (request?.is === "add-partition") most = Math.max(most, (ofTopic(before, topic)?.length ?? 0) + 1)
+  }
   if (most <= partitionsMax) return most
   throw new QuorateError(
     "BAD_TRACE",

@@ -1,17 +1,16 @@
 import type { Trail } from "../../../driver/driver.ts"
-import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
+import type { Step } from "../../../engine/index.ts"
+import { type BrokerId, brokerProcess, type DataPlane } from "../../../model/broker/index.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
 import type { Schedule } from "../instance/schedules.ts"
-import { controllerIn } from "../instance/view.ts"
+import { controllerIn, errorName } from "../instance/view.ts"
 import type { Round } from "../recording/tape.ts"
 import { enact, expectedRounds, type Pauses, type Progress } from "../reproduce/enact.ts"
 import type { OutsideEvent } from "../reproduce/events.ts"
 import { observed } from "../reproduce/expectation.ts"
-import type { Cue } from "../reproduce/plan.ts"
+import { type Cue, type StagedRound, stillOpen } from "../reproduce/plan.ts"
 import type { Setting } from "../reproduce/setting.ts"
 import { brokerOf, isKill, timerOf } from "./events.ts"
-import { lateAnswers, withOpenWrite } from "./open-writes.ts"
-import { isTimer, readsSingleBatch, waitsFor } from "./waiting.ts"
 
 export const pausesIn = ({ pauses }: Progress): Pauses => pauses ?? { paused: [], held: [] }
 
@@ -86,7 +85,7 @@ const hasWitness = (state: DataPlane, { paused }: Pauses): boolean =>
 const hasTimerFired = (trail: Trail | null, since: Trail | null): boolean =>
   trail !== null && trail !== since && (trail.steps.some(isTimer) || hasTimerFired(trail.before, since))
 
-/** Adds to a cue how to play it, and takes from its expectation the logs that a client cannot read. */
+/** Adds the pause and the timer to a planned move, and drops the logs that a client cannot read from its expected state. */
 function timed(setting: Setting, before: Progress, after: Progress, event: OutsideEvent, cue: Cue): Cue {
   const { state, trail } = after.situation
   const { paused, held } = pausesIn(after)
@@ -108,3 +107,65 @@ function timed(setting: Setting, before: Progress, after: Progress, event: Outsi
   }
   return { ...how, expected: isInPause ? withOpenWrite(expected) : expected }
 }
+
+/** The records that some rounds have written, and whose answers had not come by their end. */
+function openRecords(rounds: readonly StagedRound[]): readonly number[] {
+  const opened = rounds.flatMap(({ requests = {}, answers = {} }) =>
+    Object.entries(requests).flatMap(([topic, request]) =>
+      request.is === "write" && answers[topic] === stillOpen ? [request.record] : [],
+    ),
+  )
+  return opened.filter((record) => rounds.every(({ late }) => late?.[record] === undefined))
+}
+
+/** The responses that the model has by now for the writes that were open after some rounds. */
+function lateAnswers(rounds: readonly StagedRound[], state: DataPlane): Pick<StagedRound, "late"> {
+  const open = openRecords(rounds)
+  const answers = Object.values(state.clientChannels)
+    .flat()
+    .flatMap((message) =>
+      message.kind === "ProduceResponse" && open.includes(message.value)
+        ? [[message.value, errorName(message.error ?? "NONE")] as const]
+        : [],
+    )
+  return answers.length === 0 ? {} : { late: Object.fromEntries(answers) }
+}
+
+/** A write without a response times out in a cluster at rest. During a pause it continues waiting. */
+function withOpenWrite(round: StagedRound): StagedRound {
+  const [topic = "", request] = Object.entries(round.requests ?? {})[0] ?? []
+  const isOpen = request?.is === "write" && round.answers?.[topic] === "REQUEST_TIMED_OUT"
+  return isOpen ? { ...round, answers: { [topic]: stillOpen } } : round
+}
+
+/** The fields of a choice that can name a broker. */
+interface Parties {
+  readonly broker?: BrokerId
+  readonly controller?: BrokerId
+  readonly client?: unknown
+  readonly follower?: BrokerId
+  readonly leader?: BrokerId
+}
+
+/** Without a follower, `leader` is a server of ZooKeeper. */
+function concerns({ choice }: Step, id: BrokerId): boolean {
+  const { broker, controller, client, follower, leader } = choice as Parties
+  return [broker, controller, follower, follower && leader].includes(id) || client === brokerProcess(id)
+}
+
+/** Real servers take these steps when a long timer fires. */
+const isTimer = ({ action }: Step): boolean =>
+  ["ExpireLostSession", "ShrinkIsr", "StopWithoutController"].includes(action)
+
+/**
+ * The steps that wait while brokers are paused. A paused broker sends nothing, and its open requests have ended. While one of them
+ * is `held`, which means that it still has its session, the pause is too short for any timer.
+ */
+const waitsFor =
+  (paused: readonly BrokerId[], held: readonly BrokerId[]) =>
+  (step: Step): boolean =>
+    paused.some((broker) => concerns(step, broker)) || (held.length > 0 && isTimer(step))
+
+/** A broker that resumes fetches all metadata that it has missed, and applies it as one change. */
+const readsSingleBatch = (step: Step, broker: BrokerId): boolean =>
+  step.action === "ReadMetadata" && concerns(step, broker) && (step.choice as { readonly upTo: string }).upTo === "next"

@@ -1,9 +1,9 @@
 import { History } from "../../../wire/recorder/history.ts"
-import { answerMs } from "../real/ask.ts"
+import { answerMs, produceTimeoutMs } from "../real/ask.ts"
 import { SpoiledRound } from "../real/errors.ts"
 import type { Status } from "../real/playable.ts"
 import { type Observed, RealCluster } from "../real/real-cluster.ts"
-import { type RealOptions, sessionMsOf } from "../real/settings.ts"
+import { lagDetectionFactor, type RealOptions, sessionMsOf } from "../real/settings.ts"
 import type { Move, Round, ServerEvent } from "../recording/tape.ts"
 import { deviations } from "../reproduce/expectation.ts"
 import { type Cue, type Plan, type StagedRound, stillOpen } from "../reproduce/plan.ts"
@@ -25,7 +25,10 @@ const stuckMs = 8000
 /** An open write outlasts each run. */
 const openMs = 3_600_000
 
-/** Plays the cues of a plan on real servers. During a pause there is no rest, so it waits for the state that a cue expects. */
+/** A pause that has used this share of the allowed lag may have been noticed, so a difference after it proves nothing. */
+const noticedLagShare = 0.9
+
+/** Runs a plan on real servers. A cluster does not settle during a pause, so then it waits for the expected state. */
 export class Player {
   readonly cluster: RealCluster
   readonly #times: Times | undefined
@@ -80,7 +83,7 @@ export class Player {
     this.#silences.clear()
     const isResume = move.server?.is === "resume"
     if (!isResume) await this.#stopped()
-    const written = this.#write(move, answerMs - 5000)
+    const written = this.#write(move, produceTimeoutMs)
     if (written === undefined && !isResume) return this.#withAnswers(await this.cluster.play(move))
     if (move.server !== undefined) await this.cluster.act(move.server)
     await Promise.all([written, this.#stopped()])
@@ -99,10 +102,10 @@ export class Player {
     const missing = (observed: Observed): readonly string[] =>
       expected === undefined ? [] : deviations(roundWith(observed), expected).flatMap(({ fields }) => fields)
     const { sessionMs = 0, lagMs = sessionMs } = this.#times ?? {}
-    const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : 1.5 * lagMs))
+    const observed = await this.cluster.until(missing, stuckMs + (timer === undefined ? 0 : lagDetectionFactor * lagMs))
     const differs = missing(observed).length > 0
     if (timer !== undefined) this.#silences.clear()
-    if (differs && this.#silences.longestMs - stuckMs > 0.9 * lagMs) throw overlongPause()
+    if (differs && this.#silences.longestMs - stuckMs > noticedLagShare * lagMs) throw overlongPause()
     return roundWith(observed)
   }
 
@@ -116,7 +119,10 @@ export class Player {
 
   async #signal(event: ServerEvent): Promise<void> {
     this.#silences.note(event)
-    if (event.is === "stop") return void this.#stops.set(event.id, this.cluster.stopInTime(event.id))
+    if (event.is === "stop") {
+      this.#stops.set(event.id, this.cluster.stopInTime(event.id))
+      return
+    }
     if (event.is.startsWith("start")) await this.#stops.get(event.id)
     if (event.is !== "resume") this.#stops.delete(event.id)
     await this.cluster.act(event)

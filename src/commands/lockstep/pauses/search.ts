@@ -36,7 +36,8 @@ export function withPauses(setting: Setting, events: readonly OutsideEvent[]): r
     const open: Draft[] = []
     // The loop also visits the drafts that it adds.
     for (const draft of drafts) {
-      if (++tried > eventsMax) return undefined
+      tried += 1
+      if (tried > eventsMax) return undefined
       const [key, ...withFewerPauses] = keysOf(draft)
       if (seen.has(key) || withFewerPauses.some((other) => (seen.get(other) ?? pauses) < pauses)) continue
       seen.set(key, pauses)

@@ -126,6 +126,9 @@ async function reassign({ kafka, broker }: Admin, batch: readonly Named<"reassig
   return answer?.responses.flatMap(({ name, partitions }) => partitions.map(({ errorCode }) => ({ name, errorCode })))
 }
 
+/** A short timeout for an election that may never get a response. */
+const hangingElectionMs = 5000
+
 async function elect(
   { kafka, broker, topics }: Admin,
   [{ is, name, partition = 0 }]: readonly [Election, ...unknown[]],
@@ -137,7 +140,7 @@ async function elect(
     topicPartitions: [{ topic: name, partitions: [partition] }],
     timeoutMs: timeoutOf(kafka),
   }
-  const answer = await ask(kafka, broker, "ElectLeaders", request, mayHang ? 5000 : answerMs)
+  const answer = await ask(kafka, broker, "ElectLeaders", request, mayHang ? hangingElectionMs : answerMs)
   if (answer === undefined) return mayHang ? [{ name, errorCode: errorCode("REQUEST_TIMED_OUT") }] : undefined
   return [{ name, errorCode: answer.replicaElectionResults[0]?.partitionResult[0]?.errorCode ?? answer.errorCode }]
 }

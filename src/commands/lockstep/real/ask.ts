@@ -4,6 +4,9 @@ import type { Answers, Api, Requests } from "../../../wire/kafka/messages.ts"
 /** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */
 export const answerMs = 60_000
 
+/** Shorter than the client's timeout, so that the broker's REQUEST_TIMED_OUT arrives before the client gives up. */
+export const produceTimeoutMs = answerMs - 5000
+
 /** Sends one request. Undefined if no response came. */
 export function ask<A extends Api>(
   kafka: KafkaCluster,

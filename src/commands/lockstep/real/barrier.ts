@@ -4,6 +4,9 @@ import { answerMs, ask, resourceTypes } from "./ask.ts"
 import type { Sight } from "./look.ts"
 import { fetchWaitMs } from "./settings.ts"
 
+/** Short, because every round waits for the barrier. */
+const pollMs = 60
+
 /** A setting of all brokers that has no effect while it is large. */
 const name = "max.connections"
 const allBrokers = { resourceType: resourceTypes.broker, resourceName: "" }
@@ -26,7 +29,8 @@ export class Barrier {
     const admin = controller ?? brokers[0]
     // A dead controller keeps its role until its session ends, and nothing is decided meanwhile.
     if (admin === undefined || !told.has(admin)) return true
-    const value = `${++this.#count}`
+    this.#count += 1
+    const value = `${this.#count}`
     const resources = [{ ...allBrokers, configs: [{ name, value }] }]
     const answer = await ask(this.#kafka, admin, "IncrementalAlterConfigs", { resources })
     if (answer?.responses[0]?.errorCode !== 0) return false
@@ -44,10 +48,12 @@ export class Barrier {
 
   async #shows(broker: number, value: string): Promise<boolean> {
     const resources = [{ ...allBrokers, configurationKeys: [name] }]
-    for (const end = performance.now() + answerMs; performance.now() < end; await sleep(60)) {
+    const end = performance.now() + answerMs
+    while (performance.now() < end) {
       const answer = await ask(this.#kafka, broker, "DescribeConfigs", { resources })
       if (answer === undefined) return false
       if (answer.results[0]?.configs[0]?.value === value) return true
+      await sleep(pollMs)
     }
     return false
   }

@@ -3,17 +3,19 @@ import { untilStarted } from "../../../real-servers/waiting.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { ClusterShape, Move, Round, ServerEvent } from "../recording/tape.ts"
 import { Barrier } from "./barrier.ts"
-import { look, type Sight } from "./look.ts"
-import { staleMetadata } from "./metadata.ts"
+import { look, type Sight, toldBy, withLogs } from "./look.ts"
+import { disagreementIn, staleMetadata } from "./metadata.ts"
 import { withPatience } from "./patience.ts"
-import { type Statuses, whyUnplayable } from "./playable.ts"
+import { hasQuorum, type Statuses, whyUnplayable } from "./playable.ts"
 import { unfinishedReplication } from "./replication.ts"
 import { type Answers, type Requests, send } from "./requests.ts"
 import { type Candidate, RestFinder } from "./rest.ts"
 import { Servers } from "./servers.ts"
-import { lagMsOf, type RealOptions, sessionMsOf } from "./settings.ts"
-import { steadyLook } from "./steady-look.ts"
+import { lagDetectionFactor, lagMsOf, type RealOptions, sessionMsOf } from "./settings.ts"
 import { Watch } from "./watch.ts"
+
+/** Extra time for an ISR change to become visible after the leader has noticed a slow follower. */
+const isrChangeMs = 2000
 
 /** The part of a round that shows the cluster. */
 export type Observed = Pick<Round, "topics" | "controller" | "lockedOut">
@@ -33,8 +35,7 @@ export class RealCluster {
     this.#servers = servers
     this.#watch = new Watch(servers)
     this.#barrier = new Barrier(servers.kafka)
-    // A leader looks for slow followers twice in each period of lag.
-    const stuckMs = 1.5 * lagMsOf(sessionMs) + 2000
+    const stuckMs = lagDetectionFactor * lagMsOf(sessionMs) + isrChangeMs
     this.#finder = new RestFinder({ stuckMs, giveUpMs: untilStarted.seconds * 1000 + stuckMs })
   }
 
@@ -161,4 +162,19 @@ export class RealCluster {
 
 function observedIn({ topics, controller }: Sight): Observed {
   return { topics: Object.fromEntries(topics), ...(controller !== undefined && { controller }) }
+}
+
+/** Looks at the cluster once the servers agree on who is up and who leads them. A text says why they do not. */
+async function steadyLook(servers: Servers, before: Sight): Promise<Sight | string> {
+  if (hasQuorum(servers.statuses) && (await servers.quorumLeader()) === undefined)
+    return "the quorum has no stable leader"
+  if (!servers.canDescribe) {
+    // If nobody can name the leaders, they stay the same. Their followers go on fetching.
+    const topics = await withLogs(servers, before.topics)
+    return typeof topics === "string" ? topics : { topics, told: new Map(), unfinished: [] }
+  }
+  // Most of a round is the wait for a start or for the end of a session. So a cheap request comes first.
+  const members = await toldBy(servers, [])
+  const sight = typeof members === "string" ? members : (disagreementIn(members) ?? (await look(servers)))
+  return typeof sight === "string" ? sight : (disagreementIn(sight.told, sight.controller) ?? sight)
 }

@@ -2,11 +2,14 @@ import { errorName } from "../../../wire/kafka/errors.ts"
 import { writeBatch } from "../../../wire/kafka/records.ts"
 import type { Request, Write } from "../recording/tape.ts"
 import { type Answer, administer } from "./admin-requests.ts"
-import { answerMs, ask } from "./ask.ts"
+import { ask, produceTimeoutMs } from "./ask.ts"
 import { SpoiledRound } from "./errors.ts"
 import type { Sight } from "./look.ts"
 import { hasQuorum } from "./playable.ts"
 import type { Servers } from "./servers.ts"
+
+/** Without a quorum, a dead follower stays in the ISR and only the timeout ends a write, so the timeout is short. */
+const timeoutWithoutQuorumMs = 10_000
 
 export type Requests = { readonly [topic: string]: Request }
 export type Answers = { readonly [topic: string]: string }
@@ -50,8 +53,7 @@ async function write(
     name,
     partitionData: [{ index: partition, records: writeBatch([`${record}`]) }],
   }))
-  // Without a quorum, a dead follower stays in the ISR, and only the timeout ends the write.
-  const timeoutMs = hasQuorum(servers.statuses) ? answerMs - 5000 : 10_000
+  const timeoutMs = hasQuorum(servers.statuses) ? produceTimeoutMs : timeoutWithoutQuorumMs
   const answer = await ask(servers.kafka, broker, "Produce", { acks, timeoutMs, topicData })
   if (answer === undefined) throw new SpoiledRound("disturbed", `broker ${broker} did not respond to a write.`)
   return answer.responses.flatMap(({ name, partitionResponses }) =>

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { SpoiledRound } from "./errors.ts"
 
-/** A state of the cluster that could be its rest. */
+/** A state in which the cluster may have settled. */
 export interface Candidate {
   /** Two candidates with the same text show the same state. */
   readonly text: string
@@ -27,7 +27,7 @@ export interface Clock {
 const pauseMs = 150
 const flushesIfStuck = 5
 
-/** Finds rest: no work is left, and the state is the same before and after the servers empty their queues. */
+/** Waits until the cluster has settled: no work is left, and the state is the same before and after the servers empty their queues. */
 export class RestFinder {
   readonly #times: RestTimes
   readonly #clock: Clock
@@ -48,7 +48,8 @@ export class RestFinder {
     const { now, sleep } = this.#clock
     let same = { text: "", since: 0, flushes: 0 }
     let reason = ""
-    for (const end = now() + this.#times.giveUpMs; now() < end; ) {
+    const end = now() + this.#times.giveUpMs
+    while (now() < end) {
       const seen = await look()
       const text = typeof seen === "string" ? "" : JSON.stringify([seen.text, seen.unfinished])
       if (text !== same.text) same = { text, since: now(), flushes: 0 }
@@ -56,8 +57,9 @@ export class RestFinder {
       reason = open ?? "its state keeps changing, or a server does not keep up"
       if (typeof seen === "string" || (open !== undefined && now() - same.since < this.#times.stuckMs))
         await sleep(pauseMs)
-      else if (same.flushes < (open === undefined ? 1 : flushesIfStuck)) same.flushes += (await seen.flush()) ? 1 : 0
-      else {
+      else if (same.flushes < (open === undefined ? 1 : flushesIfStuck)) {
+        if (await seen.flush()) same.flushes += 1
+      } else {
         this.#stuck = seen.unfinished
         return seen
       }

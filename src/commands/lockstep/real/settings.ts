@@ -18,6 +18,9 @@ export function sessionMsOf({ mode, quorum }: ClusterShape, { sessionMs }: RealO
 /** A follower leaves the ISR long after it loses its session. So the two timers do not race, and a slow one has time. */
 export const lagMsOf = (sessionMs: number): number => sessionMs + 15_000
 
+/** A leader looks for slow followers twice per `replica.lag.time.max.ms`, so it notices one up to half a period late. */
+export const lagDetectionFactor = 1.5
+
 /** With KRaft, a broker forwards a request again if the controller has not responded in this time. */
 export const forwardMs = 20_000
 

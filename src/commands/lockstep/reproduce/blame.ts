@@ -56,7 +56,7 @@ export function timingObstacle(trace: Trace, length: number): Obstacle | undefin
   )
 }
 
-/** The departures of which each alone takes the violation away. */
+/** The configuration differences that the violation depends on: it is gone if any one of them has its real value. */
 export const neededDepartures = (trace: Trace, length: number, all: readonly Departure[]): readonly Departure[] =>
   all.filter(({ id, inCluster }) => {
     const model = trace.system.model(withValue(trace.config, id.split("."), inCluster))

@@ -1,7 +1,14 @@
 import { applyEvent, withQuorum } from "../../../driver/apply.ts"
 import type { Situation } from "../../../driver/driver.ts"
 import { changed } from "../../../engine/index.ts"
-import { type BrokerId, type DataPlane, partitionName } from "../../../model/broker/index.ts"
+import {
+  type BrokerId,
+  type DataPlane,
+  indexOf,
+  partitionName,
+  type StoredMetadata,
+  topicOf,
+} from "../../../model/broker/index.ts"
 import { finalAnswer } from "../instance/modelled.ts"
 import { sendRecord } from "../instance/requests.ts"
 import { atRest, delaysIn, type Schedule } from "../instance/schedules.ts"
@@ -9,7 +16,6 @@ import type { Move, Round } from "../recording/tape.ts"
 import type { OutsideEvent } from "./events.ts"
 import { deviations, observed } from "./expectation.ts"
 import { movesOf } from "./moves.ts"
-import { openingMoves } from "./opening.ts"
 import type { Cue, StagedRound } from "./plan.ts"
 import { hasOneController, type Setting } from "./setting.ts"
 import { canBeDescribed } from "./statuses.ts"
@@ -153,4 +159,31 @@ function happened(setting: Setting, before: Situation, { action, choice }: Outsi
   const wanted = isRequest && setting.hasZooKeeper ? others : (choice as Readonly<Record<string, unknown>>)
   const situation = applyEvent(setting, before, action, wanted)
   return situation && { situation }
+}
+
+/**
+ * The moves that bring a new cluster into the start state of the model. Kafka gives a new partition to its first replica. So each
+ * topic is created with its leaders first, and the replicas are then put into their order, which changes no leader.
+ */
+function openingMoves(
+  { topics, partitions }: StoredMetadata,
+  spares: readonly number[],
+  uncleanElection: boolean,
+): readonly Move[] {
+  const stops = spares.map((id): Move => ({ server: { is: "stop", role: "broker", id } }))
+  const creations = Object.entries(topics).map(([topic, { minInsyncReplicas }]): Move => {
+    const assignment = partitions
+      .filter(({ partition }) => topicOf(partition) === topic)
+      .toSorted((a, b) => indexOf(a.partition) - indexOf(b.partition))
+      .map(({ leader, replicas }) => replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader)))
+    return { requests: { [topic]: { is: "create", assignment, minInsyncReplicas, uncleanElection } } }
+  })
+  const reorderings = partitions
+    .filter(({ leader, replicas }) => leader !== null && leader !== replicas[0])
+    .map(
+      ({ partition, replicas }): Move => ({
+        requests: { [topicOf(partition)]: { is: "reassign", partition: indexOf(partition), replicas } },
+      }),
+    )
+  return [...stops, ...creations, ...reorderings]
 }

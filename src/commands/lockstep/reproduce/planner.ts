@@ -1,17 +1,19 @@
+import { ruleChoices } from "../../../formats/spec/choices.ts"
+import { profileIn } from "../../../formats/spec/configuration.ts"
 import { judgeTrace } from "../../../formats/trace/judge.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import { stepText } from "../../../formats/trace/steps.ts"
 import { upTo } from "../../../model/up-to.ts"
+import { listed, textOf } from "../../../support/text.ts"
 import type { KafkaConfig } from "../instance/modelled.ts"
 import { withPauses } from "../pauses/search.ts"
 import { neededDepartures, timingObstacle } from "./blame.ts"
 import { type OutsideEvent, outsideEvents, withOneController } from "./events.ts"
 import { whyNoMove } from "./moves.ts"
-import { departureNotes, departuresText, leftOutNote } from "./notes.ts"
 import { type Obstacle, obstacle, type Plan, type Symptom } from "./plan.ts"
 import { type Rehearsal, rehearse } from "./rehearse.ts"
-import { releaseFor } from "./releases.ts"
-import { hasOneController, type Setting, settingFor } from "./setting.ts"
+import { profileOfRelease, releaseFor } from "./releases.ts"
+import { type Departure, departuresIn, hasOneController, type Setting, settingFor } from "./setting.ts"
 import { unplayable } from "./statuses.ts"
 import { symptoms } from "./symptoms.ts"
 
@@ -110,3 +112,33 @@ function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehear
   const gone = `In the model of ${setting.cluster.release}, these events do not reproduce ${trace.property.name}.`
   return obstacle(leftOut[0]?.step ?? last, needed.length === 0 ? gone : `${gone} They need ${departuresText(needed)}.`)
 }
+
+const valueText = (value: unknown): string => (value === undefined ? "unset" : textOf(value))
+
+const departuresText = (departures: readonly Departure[]): string =>
+  listed(departures.map(({ id, inTrace, inCluster }) => `${id}=${valueText(inTrace)} (real: ${valueText(inCluster)})`))
+
+/** How a real cluster of a release differs from the cluster of a trace: in its version, its rules and its settings. */
+function departureNotes(trace: Trace, release: string): readonly string[] {
+  const choices = ruleChoices(trace.system)
+  const isRule = ({ id, inTrace, inCluster }: Departure): boolean => {
+    const labels = choices.find((choice) => choice.id === id)?.labels
+    return labels !== undefined && [inTrace, inCluster].every((value) => labels[String(value)] !== "setting")
+  }
+  const note = (what: string, some: readonly Departure[]): readonly string[] =>
+    some.length === 0 ? [] : [`${what}: ${departuresText(some)}.`]
+  const departures = departuresIn(trace, release)
+  const profile = profileIn(trace.system, trace.config)
+  const isOther = profile !== null && profile !== profileOfRelease(trace, release).name
+  return [
+    ...(isOther ? [`The trace is for ${profile}, but the real servers run ${release}.`] : []),
+    ...note(`Rules of the trace that ${release} does not have`, departures.filter(isRule)),
+    ...note(
+      "Settings of the trace that are not applied to the real cluster",
+      departures.filter((one) => !isRule(one)),
+    ),
+  ]
+}
+
+const leftOutNote = (event: OutsideEvent): string =>
+  `Step ${event.step}, ${stepText(event)}, is skipped. It is not possible in a settled cluster, and the violation does not need it.`

@@ -14,7 +14,7 @@ import type { Symptom } from "./plan.ts"
 import type { Setting } from "./setting.ts"
 import { symptoms } from "./symptoms.ts"
 
-/** Some events in the model, with rest after each. */
+/** A dry run of some events in the model, which settles after each one. */
 export interface Rehearsal extends Progress {
   /** The events that were not possible at rest. */
   readonly leftOut: readonly OutsideEvent[]
@@ -76,7 +76,7 @@ function restarts({ model }: Setting, { state, hasQuorum }: Situation): readonly
     .map(({ action, choice }) => ({ action, choice, step: null }))
 }
 
-/** The model's own healing also lets timers fire that a staged run does not wait for. */
+/** The model's own healing also lets timers fire that a run on real servers does not wait for. */
 function brokenForGood({ model }: Setting, property: Property<DataPlane>, state: DataPlane): Where | null {
   if (property.kind !== "afterHealing") return null
   const where = property.broken(state)

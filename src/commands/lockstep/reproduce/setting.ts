@@ -87,10 +87,12 @@ export const departuresIn = (trace: Trace, release: string): readonly Departure[
   departures(trace.config, configIn(trace, release))
 
 function configIn(trace: Trace, release: string): KafkaConfig {
-  const written = kept.reduce<unknown>((data, id) => {
-    const value = partAt(trace.config, id.split("."))
-    return value === undefined ? data : withValue(data, id.split("."), value)
-  }, {})
+  let written: unknown = {}
+  for (const id of kept) {
+    const path = id.split(".")
+    const value = partAt(trace.config, path)
+    if (value !== undefined) written = withValue(written, path, value)
+  }
   const config = plainConfig(trace.system.config).parse(written) as KafkaConfig
   return withRulesOf({ profiles: { kafka: release }, metadata: { kind: modeIn(config) } }, config)
 }

@@ -16,18 +16,22 @@ type Sign = (partition: Seen) => string | null
 function writesTo(rounds: readonly StagedRound[], topic: string, index: number): Seen["writes"] {
   const created = rounds.findLastIndex(({ requests }) => requests?.[topic]?.is === "create")
   return rounds.slice(created + 1).flatMap(({ requests, answers }) => {
-    const [request, answer = ""] = [requests?.[topic], answers?.[topic]]
+    const request = requests?.[topic]
+    const answer = answers?.[topic] ?? ""
     if (request?.is !== "write" || (request.partition ?? 0) !== index) return []
     return [{ ...request, answer: rounds.map(({ late }) => late?.[request.record]).find(Boolean) ?? answer }]
   })
 }
 
 /** The last value that Kafka has accepted for a topic. */
-const minIsrOf = (rounds: readonly StagedRound[], topic: string): number =>
-  rounds.reduce((known, { requests, answers }) => {
+function minIsrOf(rounds: readonly StagedRound[], topic: string): number {
+  let minIsr = 1
+  for (const { requests, answers } of rounds) {
     const request = answers?.[topic] === "NONE" ? requests?.[topic] : undefined
-    return request?.is === "create" || request?.is === "configure" ? (request.minInsyncReplicas ?? known) : known
-  }, 1)
+    if (request?.is === "create" || request?.is === "configure") minIsr = request.minInsyncReplicas ?? minIsr
+  }
+  return minIsr
+}
 
 /** Looks at the partition that the model names, or at all of them if it names none. */
 const inPartition =

@@ -38,11 +38,12 @@ export interface Way {
 export function wayOf(layout: Layout, incidents: readonly Incident[]): Way {
   const start = cached(starts, layout, () => startOf(layout))
   const story: Chapter[] = []
-  const end = incidents.reduce((before, incident) => {
-    const run = after(before, stepsFor(before, incident))
-    story.push(chapterOf(layout, before, run, incident.says))
-    return run
-  }, start)
+  let end = start
+  for (const incident of incidents) {
+    const next = after(end, stepsFor(end, incident))
+    story.push(chapterOf(layout, end, next, incident.says))
+    end = next
+  }
   const written = after(end, [write])
   const writes = versionIn(written) > versionIn(end)
   const fate = {

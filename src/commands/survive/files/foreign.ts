@@ -155,12 +155,14 @@ export function refusalOf(text: string, file: string): Error {
   const isYaml = /\.ya?ml$/.test(file) || /^apiVersion:/m.test(text)
   const kinds = [...embedding.filter(({ title }) => !isYaml || !/script|Dockerfile/.test(title)), ...others]
   const kind = kindAmong(kinds, text, file)
-  const says = isEmpty
-    ? `expected the description of a Kafka cluster, found ${text.trim() === "" ? "nothing" : "only comments"}. If a command wrote this, check that it worked`
-    : kind === undefined
-      ? `expected the description of a Kafka cluster, found ${shapeOf(text.slice(0, sampled))}. Pass docker-compose.yml, server.properties, zoo.cfg, Kubernetes resources, values of Bitnami's chart with image.repository, or the output of kafka-topics --describe or kcat -L`
-      : `expected the description of a Kafka cluster, found ${kind.title}. ${kind.instead}`
-  return mistakeAt({ file, line: 1 }, says)
+  const refuse = (found: string): Error =>
+    mistakeAt({ file, line: 1 }, `expected the description of a Kafka cluster, found ${found}`)
+  if (isEmpty)
+    return refuse(`${text.trim() === "" ? "nothing" : "only comments"}. If a command wrote this, check that it worked`)
+  if (kind !== undefined) return refuse(`${kind.title}. ${kind.instead}`)
+  return refuse(
+    `${shapeOf(text.slice(0, sampled))}. Pass docker-compose.yml, server.properties, zoo.cfg, Kubernetes resources, values of Bitnami's chart with image.repository, or the output of kafka-topics --describe or kcat -L`,
+  )
 }
 
 /** The format of an unknown text, with its first keys. Values are not shown, because they may be secrets. */

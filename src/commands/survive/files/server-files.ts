@@ -67,6 +67,9 @@ function refuseJoined(entries: readonly Entry[], file: string): void {
     )
 }
 
+/** The share of lines that must look like properties. It leaves room for a few stray lines. */
+const propertyShareMin = 0.75
+
 /** Java reads any text as properties. A real file has few stray lines, and none of the structure of another format. */
 function areProperties(entries: readonly Entry[], file: string): boolean {
   const count = (pattern: RegExp): number => entries.filter(({ text }) => pattern.test(text)).length
@@ -76,7 +79,7 @@ function areProperties(entries: readonly Entry[], file: string): boolean {
     withEquals > 0 || /\.(properties|cfg)$/.test(file)
       ? count(/^\w+\.[\w.-]+(?:\s*:\s*|\s+)[^\s=]+\s*$|^[a-z]+[A-Z]\w*[:\s]\s*[^\s=]+\s*$/)
       : 0
-  return withEquals + others >= 0.75 * entries.length
+  return withEquals + others >= propertyShareMin * entries.length
 }
 
 function settingsOfVariables(text: string, file: string): readonly Draft[] {

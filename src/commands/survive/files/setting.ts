@@ -144,7 +144,7 @@ export type Gap =
 /** A fact about the input. Notes with the same text are printed as one. */
 export interface Note extends Place {
   readonly says: string
-  /** Set if something is missing, assumed or not understood. The note is then a doubt, which the verdict consults. */
+  /** Set if something is missing, assumed or not understood. The note can then make a verdict undecided. */
   readonly gap?: Gap | undefined
 }
 
@@ -178,8 +178,10 @@ export interface Described {
 export const isTopicDefault = (name: string): boolean => ofTopics.some((pattern) => pattern.test(name))
 
 /** The gap that a setting without a known value leaves. The quorum has its own gaps, where it has to be assumed. */
-export const gapOf = (name: string): Gap | undefined =>
-  name === "replication.factor" ? "default.replication.factor" : isTopicDefault(name) ? (name as Gap) : undefined
+export function gapOf(name: string): Gap | undefined {
+  if (name === "replication.factor") return "default.replication.factor"
+  return isTopicDefault(name) ? (name as Gap) : undefined
+}
 
 const ofTopics = [
   /^(default\.replication\.factor|min\.insync\.replicas|unclean\.leader\.election\.enable)$/,

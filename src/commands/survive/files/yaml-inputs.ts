@@ -29,7 +29,9 @@ const composeNames = ["compose.yaml", "compose.yml", "docker-compose.yml", "dock
 
 /** Reads the inputs that are YAML or JSON. Each document is parsed once. True if a Compose project was among them. */
 export function readYaml(sources: readonly Source[], profiles: readonly string[], outcome: Outcome): boolean {
-  const [compose, values, others]: [Document[], Document[], Place[]] = [[], [], []]
+  const compose: Document[] = []
+  const values: Document[] = []
+  const others: Place[] = []
   function* resources(): Generator<Document> {
     for (const source of sources)
       for (const root of documentsOf(source, outcome)) {

@@ -53,9 +53,13 @@ function* signsIn(text: string): Generator<{ readonly index: number; readonly de
     const sign = text.charAt(index)
     if (sign === '"') isInString = !isInString
     else if (isInString) index += sign === "\\" ? 1 : 0
-    else if (sign === "{" || sign === "[") yield { index, depth: depth++, sign }
-    else if (sign === "}" || sign === "]") yield { index, depth: --depth, sign }
-    else if (sign === ",") yield { index, depth, sign }
+    else if (sign === "{" || sign === "[") {
+      yield { index, depth, sign }
+      depth += 1
+    } else if (sign === "}" || sign === "]") {
+      depth -= 1
+      yield { index, depth, sign }
+    } else if (sign === ",") yield { index, depth, sign }
   }
 }
 

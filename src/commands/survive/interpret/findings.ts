@@ -17,7 +17,7 @@ export interface Leaning {
   readonly rack?: string | undefined
 }
 
-/** What there is to say of how files and options were understood. */
+/** Collects the settings that were read, the assumptions and the notes, while files and options are interpreted. */
 export class Findings {
   readonly #taken = new Map<string, Taken>()
   readonly #assumed = new Set<string>()

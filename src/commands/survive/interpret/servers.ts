@@ -1,20 +1,19 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import type { Metadata } from "../cluster.ts"
-import { modelledMost } from "../cluster.ts"
+import { list } from "../../../support/nearest.ts"
+import { type Metadata, modelledMost } from "../cluster.ts"
 import type { Place } from "../files/setting.ts"
 import { hasQuorum, type Server } from "../layout.ts"
-import { downIn } from "./down.ts"
 import { type Ensemble, ensembleFrom, plainEnsemble } from "./ensemble.ts"
 import type { Findings } from "./findings.ts"
 import type { Given } from "./given.ts"
 import { unknownSeatsOf } from "./known-servers.ts"
 import { freeIds, type KafkaNode, nodeLike, nodesOf, sharedProcesses } from "./nodes.ts"
-import { isRunning, type Parts } from "./parts.ts"
+import { isRunning, type Parts, replicaIds } from "./parts.ts"
 import { kraftMembers } from "./quorum/kraft-members.ts"
 import { withMistakes } from "./quorum/mistakes.ts"
 import { inRacks } from "./racks.ts"
 import { countOf, rackOf, rolesOf, settingOf } from "./values.ts"
-import { hasRoles, showsKraft, withVoterCount, withVoters } from "./voters.ts"
+import { hasRoles, showsKraft, stoppedVoters, withVoterCount, withVoters } from "./voters.ts"
 
 /** The processes of a cluster. */
 export interface Servers {
@@ -34,14 +33,11 @@ export function serversOf(parts: Parts, given: Given, release: string | undefine
   const isShown = ensemble === undefined && showsKraft(described, parts)
   const withQuorum = isShown && hasVoters(described, parts) ? withVoters(described, parts, findings) : described
   const sized = withBrokerCount(withQuorum, parts, given, findings)
-  const nodes =
-    ensemble !== undefined
-      ? sized.filter(({ isBroker }) => isBroker).map((node) => ({ ...node, isController: false }))
-      : controllers !== undefined
-        ? withVoterCount(sized, controllers)
-        : sized.some(({ isController }) => isController)
-          ? sized
-          : withVoters(sized, parts, findings)
+  let nodes = sized
+  if (ensemble !== undefined)
+    nodes = sized.filter(({ isBroker }) => isBroker).map((node) => ({ ...node, isController: false }))
+  else if (controllers !== undefined) nodes = withVoterCount(sized, controllers)
+  else if (!sized.some(({ isController }) => isController)) nodes = withVoters(sized, parts, findings)
   const voters = nodes.filter(({ isController }) => isController)
   const down = downIn(nodes, parts, findings)
   const ephemeral = nodes.find((node) => node.ephemeral !== undefined)?.ephemeral
@@ -171,4 +167,34 @@ function leastBrokers(shown: number, source: Place, { topics }: Parts, findings:
     "the replica lists may not include every broker. Add the output of kafka-broker-api-versions, or --brokers N",
   )
   return findings.lean(["brokers"], { worst: shown }) ?? 3
+}
+
+/**
+ * The processes that are down now. Tools rarely say so. They leave such a broker out of their lists, and it leaves every ISR that
+ * has a leader.
+ */
+function downIn(nodes: readonly KafkaNode[], parts: Parts, findings: Findings): ReadonlySet<number> {
+  const { topics, observed } = parts
+  const up = new Set(observed.flatMap(({ id, isUp }) => (isUp === true ? id : [])))
+  const down = new Set([
+    ...observed.flatMap(({ id, isUp }) => (isUp === false ? id : [])),
+    ...stoppedVoters(nodes, parts),
+  ])
+  for (const { partitions = [] } of topics)
+    for (const { leader, isr } of partitions) if (leader !== null) for (const id of [leader, ...isr]) up.add(id)
+  const assume = (ids: Iterable<number>, why: string): void => {
+    const silent = [...ids].filter((id) => !up.has(id) && !down.has(id)).sort((a, b) => a - b)
+    if (silent.length > 0)
+      findings.assume(`${silent.length === 1 ? "broker" : "brokers"} ${list(silent.map(String), 8)} down (${why})`)
+    for (const id of silent) down.add(id)
+  }
+  assume(replicaIds(topics), "in no ISR with a leader")
+  // The settings of a single broker are no list of brokers.
+  const running = observed.filter(({ role, isUp }) => role === "broker" && isUp === true)
+  if (running.length > 1 || running.some(({ settings }) => settings === undefined))
+    assume(
+      nodes.flatMap(({ id, isBroker, isAssumed }) => (isBroker && !isAssumed ? id : [])),
+      "not in the tool's list",
+    )
+  return down
 }

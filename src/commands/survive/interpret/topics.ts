@@ -128,8 +128,8 @@ export function topicsOf(
     .map((topic) => topicOf(topic, { copies: ofListed, minimum, unclean }, given))
   // The output of a tool may have Kafka's own topics only, and then nothing is known of others.
   const shown = isDescribed ? [] : [offsets, transactions ?? []].flat().filter(({ name }) => listed.has(name ?? ""))
-  const all =
-    own.length > 0 ? own : shown.length > 0 ? shown : [topicOf({ name: null }, { copies, minimum, unclean }, given)]
+  const named = own.length > 0 ? own : shown
+  const all = named.length > 0 ? named : [topicOf({ name: null }, { copies, minimum, unclean }, given)]
   const topics = withinModel(all, [offsets, transactions ?? offsets], brokers.length, findings)
   noteOptions([...listed.values()], given, findings)
   noteMinimum([...topics, offsets], release, findings)

@@ -62,7 +62,7 @@ export const worstOf = (one: Fate, other: Fate): Fate => ({
   keepsRecords: one.keepsRecords && other.keepsRecords,
 })
 
-/** Sorts fates. The first one stops something more important than the others. */
+/** Sorts the worst first: lost records, then stopped writes, then stopped reads, then fewer replicas. */
 export function byHarm(one: Fate, other: Fate): number {
   const part = (["keepsRecords", "writes", "reads"] as const).find((name) => one[name] !== other[name])
   return part === undefined ? one.copies - other.copies : Number(one[part]) - Number(other[part])

@@ -52,11 +52,13 @@ export function emptyRun(layout: Layout, placement: Placement, needsEnsemble = f
     ...(layout.profiles && { profiles: layout.profiles }),
   })
   const replicas = copies.map(({ broker }) => broker)
-  const situation = (metadata === layout.metadata ? replicas : []).reduce(
-    (now, { unknownSeats: servers }, index) =>
-      (servers && following(driver, now, { does: "forget", brokers: [index + 1], servers })) ?? now,
-    driver.atRest,
-  )
+  let situation = driver.atRest
+  if (metadata === layout.metadata) {
+    for (const [index, { unknownSeats: servers }] of replicas.entries()) {
+      if (servers === undefined) continue
+      situation = following(driver, situation, { does: "forget", brokers: [index + 1], servers }) ?? situation
+    }
+  }
   return { layout, replicas, placement, driver, situation, down: [], cutOff: [], hasLostMetadata: false, story: [] }
 }
 
@@ -82,10 +84,9 @@ export function presentRun(layout: Layout, placement: Placement, needsEnsemble =
   const written =
     following(driver, run.situation, { does: "write" }) ??
     following(driver, run.situation, { does: "writeUnguaranteed" })
-  const situation = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum } as const].reduce(
-    (now, event) => following(driver, now, event) ?? now,
-    written ?? run.situation,
-  )
+  const events: readonly Event[] = [...leaving, last, { does: "fail", servers: zooKeeperSeats(down), quorum }]
+  let situation = written ?? run.situation
+  for (const event of events) situation = following(driver, situation, event) ?? situation
   return { ...run, situation, down }
 }
 
@@ -97,7 +98,8 @@ export function quorumIn({ layout, down, cutOff }: Pick<Run, "layout" | "down" |
       layout,
       running.filter((voter) => cutOff.includes(voter) === isCutOff),
     )
-  return has(false) ? "outside" : has(true) ? "inside" : "none"
+  if (has(false)) return "outside"
+  return has(true) ? "inside" : "none"
 }
 
 type Side = "outside" | "inside" | "none"

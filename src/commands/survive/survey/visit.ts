@@ -25,7 +25,7 @@ export const notAuthorized = "this user is not authorized"
 export const refusedBy = (code: number): string =>
   errorName(code).endsWith("AUTHORIZATION_FAILED") ? notAuthorized : errorName(code)
 
-/** The reading of one cluster through one of its brokers, and all that there is to say about its gaps. */
+/** The connection through which a running cluster is read, and the notes about what could not be read. */
 export class Visit {
   readonly connection: Connection
   /** The URL of that broker. It has no lines. */

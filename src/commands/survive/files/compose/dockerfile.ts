@@ -2,6 +2,7 @@ import { posix } from "node:path"
 import { kafkaHomeIn } from "../../../../formats/spec/images.ts"
 import { type Interpolated, interpolated } from "../../../../support/interpolation.ts"
 import type { Variable } from "../containers/environment.ts"
+import { pathLengthMax } from "../containers/reading.ts"
 import { wordsIn } from "../containers/shell.ts"
 import type { Note, Place } from "../setting.ts"
 import { type Disk, pathFrom } from "./disk.ts"
@@ -87,7 +88,7 @@ function apply(
   }
   if (key === "CMD") stage.command = listIn(rest) ?? ["sh", "-c", rest]
   if (key === "ENTRYPOINT") stage.entrypoint = listIn(rest) ?? ["sh", "-c", rest]
-  if (key === "WORKDIR") stage.folder = posix.resolve(stage.folder, filled(rest).value).slice(0, 4096)
+  if (key === "WORKDIR") stage.folder = posix.resolve(stage.folder, filled(rest).value).slice(0, pathLengthMax)
   if (key === "RUN" && /\b(sed|echo|printf)\b/.test(rest) && /server\.properties|zoo\.cfg/.test(rest))
     stage.notes.push({
       file,

@@ -20,10 +20,13 @@ export interface Value extends Interpolated, Place {
  * the earlier ones (compose-spec, `13-merge.md`).
  */
 export function layersAt(layers: readonly Layer[], ...keys: readonly string[]): readonly Layer[] {
-  return keys.reduce(
-    (outer, key) => outer.reduce<Layer[]>((found, layer) => laid(found, layer, layer.part.at(key)), []),
-    layers,
-  )
+  let current = layers
+  for (const key of keys) {
+    let found: Layer[] = []
+    for (const layer of current) found = laid(found, layer, layer.part.at(key))
+    current = found
+  }
+  return current
 }
 
 /** The keys of mappings that are merged, each with its layers. */

@@ -1,5 +1,6 @@
 import { posix } from "node:path"
 import type { Container } from "../containers/container.ts"
+import { pathLengthMax } from "../containers/reading.ts"
 import type { Place } from "../setting.ts"
 import { type Disk, pathFrom } from "./disk.ts"
 import { entriesOf, itemsOf, type Layer, layersAt, valueAt, valueIn, valuesAt } from "./layers.ts"
@@ -39,15 +40,16 @@ export const mountsOf = (service: readonly Layer[], declared: Declared): readonl
   })),
 ]
 
-function volume(item: Layer, { volumes }: Declared): readonly Mount[] {
-  // A colon after one letter belongs to a drive of Windows.
+/** Reads the long or the short syntax of a volume. An anonymous volume has only a target. */
+function parseSourceAndTarget(item: Layer): readonly (string | undefined)[] {
+  // A colon after one letter belongs to a Windows drive.
   const short = valueIn(item)?.value.split(/(?<!^[A-Z]):/)
-  const [source = "", target] =
-    short === undefined
-      ? [valueAt([item], "source")?.value, valueAt([item], "target")?.value]
-      : short.length > 1
-        ? short
-        : ["", short[0]]
+  if (short === undefined) return [valueAt([item], "source")?.value, valueAt([item], "target")?.value]
+  return short.length > 1 ? short : ["", short[0]]
+}
+
+function volume(item: Layer, { volumes }: Declared): readonly Mount[] {
+  const [source = "", target] = parseSourceAndTarget(item)
   if (target === undefined) return []
   const type = valueAt([item], "type")?.value
   const options = layersAt(volumes.get(source) ?? [], "driver_opts")
@@ -75,7 +77,7 @@ function config(item: Layer, declared: Declared["configs"], folder: string): rea
 
 /** The mount that holds a path: the deepest one. */
 export function mountAt(mounts: ReadonlyMap<string, Mount>, path: string): Mount | undefined {
-  let at = posix.resolve("/", path.slice(0, 4096))
+  let at = posix.resolve("/", path.slice(0, pathLengthMax))
   while (!mounts.has(at) && at !== "/") at = posix.dirname(at)
   return mounts.get(at)
 }

@@ -8,7 +8,6 @@ import { draftsIn } from "./lines.ts"
 import { namesEdited, noteIgnored, noteSources } from "./notes.ts"
 import { type Container, Reading } from "./reading.ts"
 import { type Start, startOf } from "./start.ts"
-import { topicsOf } from "./topics.ts"
 import { dynamicSettings, mountedId, zooKeeperSettings } from "./zookeeper-images.ts"
 
 export type { Container }
@@ -125,3 +124,35 @@ function settleRoles(reading: Reading, last: Map<string, Draft>): void {
 /** Of ZooKeeper's settings, only the list of its servers matters. */
 export const notesOf = (kind: Contained["kind"], notes: readonly Note[]): readonly Note[] =>
   kind === "broker" ? notes : notes.map((note) => (note.gap === undefined ? note : { ...note, gap: "voters" }))
+
+/** The list `name:partitions:copies:policy` of wurstmeister's `create-topics.sh`, and of Debezium's entry point. */
+function topicsOf(reading: Reading): readonly ConfiguredTopic[] {
+  const { family } = reading.image
+  const list = reading.variable(family === "debezium" ? "CREATE_TOPICS" : "KAFKA_CREATE_TOPICS")
+  if (list === undefined) return []
+  const { file, line, name: written } = list
+  if (family !== "wurstmeister" && family !== "debezium" && family !== "unknown") {
+    reading.note(`${written} has no effect: ${reading.image.title} does not read it`, list)
+    return []
+  }
+  const separator = reading.variable("KAFKA_CREATE_TOPICS_SEPARATOR")?.value ?? ","
+  const items = list.value
+    .split(separator)
+    .flatMap((part) => part.split(/\s+/))
+    .filter((item) => item !== "")
+  const topics = items.flatMap((item) => {
+    const [, name, value, policy] = /^([^:]+):[^:]+:([1-9]\d*)(?::([^:]*)|$)/.exec(item) ?? []
+    if (name === undefined || value === undefined) return []
+    const source = { written, file, line }
+    return {
+      name,
+      file,
+      line,
+      replicationFactor: { name: "replication.factor", value, ...source },
+      ...(policy && { cleanupPolicy: { name: "cleanup.policy", value: policy, ...source } }),
+    }
+  })
+  if (topics.length < items.length)
+    reading.doubt("unseen", `${written} has topics with an unknown replication factor. They are not checked`, list)
+  return topics
+}

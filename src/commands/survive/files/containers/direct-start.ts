@@ -46,7 +46,8 @@ export function directSettings(reading: Reading, start: Direct): Started {
   const filed = draftsIn(edits.linesAt(path))
   const isUnknown = reading.image.family === "unknown"
   // The script of an unknown image may write its variables into the file first.
-  const variables = !isUnknown ? [] : start.by === "broker" ? usualVariables(reading) : zooKeeperSettings(reading)
+  const readVariables = start.by === "broker" ? usualVariables : zooKeeperSettings
+  const variables = isUnknown ? readVariables(reading) : []
   const written = filed.filter(({ edit }) => edit)
   return {
     drafts: [...filed.filter(({ edit }) => !edit), ...variables, ...written, ...ids, ...overrides],

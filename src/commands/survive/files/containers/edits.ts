@@ -3,6 +3,7 @@ import { type Place, placeOf } from "../setting.ts"
 import type { Edit } from "./environment.ts"
 import type { Line } from "./lines.ts"
 import type { Reading } from "./reading.ts"
+import { pathLengthMax } from "./reading.ts"
 import { type Replacement, replacementsIn } from "./sed.ts"
 import { conditional, expanded, type Words } from "./start.ts"
 
@@ -10,6 +11,12 @@ type Lines = readonly Line[]
 
 /** So many lines and changed characters are followed. A file that is appended to itself would fill the memory. */
 const workMost = 2_000_000
+
+/** Each command may add a call to the stack, so a script with this many commands is not followed. */
+const commandLimit = 2000
+
+/** Longer lines are left unedited, to bound the time of a pattern match. */
+const lineLengthMax = 4096
 
 /** The files that the commands before a start write. Only the simple forms of a few programs are matched, and nothing is run. */
 export class Edits {
@@ -29,8 +36,8 @@ export class Edits {
     this.#original = original
     const unsure = mayNotRun(commands)
     let output: (() => Lines) | undefined
-    // Each command may add a call to the stack.
-    for (let at = 0; at < commands.length && commands.length < 2000; at += 1) {
+    if (commands.length >= commandLimit) return
+    for (let at = 0; at < commands.length; at += 1) {
       const words = commands[at] ?? []
       if (words[0] === "|") continue
       const edit = unsure.has(words) ? "unsure" : "sure"
@@ -38,10 +45,11 @@ export class Edits {
       const source = after("<")
       const mark = after("<<")?.replace(/^-/, "")
       const target = after(">", ">>")
-      let input = source === undefined ? (commands[at - 1]?.[0] === "|" ? output : undefined) : this.#file(source)
+      const piped = commands[at - 1]?.[0] === "|" ? output : undefined
+      let input = source === undefined ? piped : this.#file(source)
       if (mark !== undefined) {
         const body: Words[] = []
-        while (++at < commands.length && commands[at]?.[0] !== mark) body.push(commands[at] ?? [])
+        for (at += 1; at < commands.length && commands[at]?.[0] !== mark; at += 1) body.push(commands[at] ?? [])
         // A pipe in the first line of a here-document has its program there.
         const [pipe, tee = []] = body
         input = () => body.flatMap((line) => this.#written(line, line.join(" "), edit))
@@ -58,7 +66,7 @@ export class Edits {
   }
 
   #path(word: string): string {
-    return posix.resolve(this.#folder, expanded("", word, this.#reading).value).slice(0, 4096)
+    return posix.resolve(this.#folder, expanded("", word, this.#reading).value).slice(0, pathLengthMax)
   }
 
   #file(word: string): () => Lines {
@@ -84,7 +92,10 @@ export class Edits {
       this.#reading.missing.push(path)
       return []
     }
-    this.#files.set(path, () => (lines ??= after()))
+    this.#files.set(path, () => {
+      lines ??= after()
+      return lines
+    })
   }
 
   /** The output of a command, if it is known. */
@@ -142,7 +153,7 @@ export class Edits {
       let isFound = false
       now = now.flatMap((line) => {
         this.#work += 1
-        if (this.#work > workMost || line.text.length > 4096 || line.text.search(pattern) < 0) return line
+        if (this.#work > workMost || line.text.length > lineLengthMax || line.text.search(pattern) < 0) return line
         if (text === undefined && edit === "unsure") return line
         isFound = true
         if (text === undefined) return []
@@ -153,7 +164,7 @@ export class Edits {
           .split("\n")
           .map((part): Line => ({ text: part, edit: line.edit === "unsure" ? "unsure" : edit, ...place }))
       })
-      found += Number(isFound)
+      if (isFound) found += 1
     }
     if (found === replacements.length) this.followed.add(words)
     return now
@@ -165,7 +176,8 @@ function mayNotRun(commands: readonly Words[]): ReadonlySet<Words> {
   const unsure = new Set(conditional(commands))
   let isTested = false
   for (const [at, words] of commands.entries()) {
-    const [joint = "", first = ""] = [commands[at - 1]?.[0], words[0]]
+    const joint = commands[at - 1]?.[0] ?? ""
+    const first = words[0] ?? ""
     if (/^(\|\|?|&&)$/.test(first)) continue
     if (joint !== "&&" && joint !== "|") isTested = false
     if (isTested || joint === "||" || (joint === "|" && unsure.has(commands[at - 2] ?? []))) unsure.add(words)

@@ -5,6 +5,9 @@ import { type Note, type Place, placeOf } from "../setting.ts"
 import { type Draft, propertyAfter, type Variable } from "./environment.ts"
 import { draftsIn, type Line } from "./lines.ts"
 
+/** Linux's `PATH_MAX`. No real path is longer, so longer ones are cut to bound the work on them. */
+export const pathLengthMax = 4096
+
 /** A container, as Compose or Kubernetes describes it. */
 export interface Container extends Place {
   /** What the file calls it. It helps to judge an unknown image. */

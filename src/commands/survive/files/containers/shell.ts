@@ -20,8 +20,10 @@ export function commandsIn(script: string): readonly (readonly string[])[] {
       end = Math.min(end, script.length - 1)
       word = (word ?? "") + script.slice(at, end + 1)
     } else if (at < script.length && quote !== "") word += sign
-    else if (sign === '"' || sign === "'") [quote, word] = [sign, word ?? ""]
-    else if (sign === "#" && word === undefined) end = before(script, "\n", at)
+    else if (sign === '"' || sign === "'") {
+      quote = sign
+      word ??= ""
+    } else if (sign === "#" && word === undefined) end = before(script, "\n", at)
     else if (sign === "<" || sign === ">") {
       const stream = /^\d$/.test(word ?? "") ? word : ""
       if (word !== undefined && stream === "") commands.at(-1)?.push(word)

@@ -117,13 +117,14 @@ function unfolded(
 /** The commands that stand in a branch or a loop, so that they may not run. */
 export function conditional(commands: readonly Words[]): ReadonlySet<Words> {
   let depth = 0
-  return new Set(
-    commands.filter(([first = ""]) => {
-      if (/^(if|case|for)$/.test(first)) depth += 1
-      if (/^(fi|esac|done)$/.test(first)) depth -= 1
-      return depth > 0
-    }),
-  )
+  const inside = new Set<Words>()
+  for (const words of commands) {
+    const [first = ""] = words
+    if (/^(if|case|for)$/.test(first)) depth += 1
+    if (/^(fi|esac|done)$/.test(first)) depth -= 1
+    if (depth > 0) inside.add(words)
+  }
+  return inside
 }
 
 /** Applies `NAME=value`, `export` and `unset`. Under a condition the value is unknown, unless it is only a default after `-z`. */

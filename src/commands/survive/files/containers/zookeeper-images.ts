@@ -103,7 +103,8 @@ const anySeparator = /[\s,]+|;(?!(?:0\.0\.0\.0:)?\d+(?:[\s,;]|$))/
 /** The form of the variables shows which image this one is made from. */
 function unknown(reading: Reading): readonly Draft[] {
   const servers = reading.variable("ZOO_SERVERS")?.value
-  const like = servers === undefined ? confluent : servers.includes("server.") ? official : bitnami
+  let like = confluent
+  if (servers !== undefined) like = servers.includes("server.") ? official : bitnami
   const variable = servers === undefined ? "ZOOKEEPER_SERVERS" : "ZOO_SERVERS"
   const hasNames = reading.variable(variable)?.value.includes("server.1=") || like === official
   const listed = lines(reading, variable, anySeparator, hasNames ? (item) => item : numbered)

@@ -34,7 +34,8 @@ export function chartReleaseFor(
     const dependency = root
       ?.at("dependencies")
       ?.items.find((one) => (one.at("alias") ?? one.at("name"))?.text === "kafka")
-    const chart = isNested ? dependency : dependency === undefined ? root : undefined
+    const standalone = dependency === undefined ? root : undefined
+    const chart = isNested ? dependency : standalone
     const isOfBitnami = isNested
       ? /bitnami/.test(chart?.at("repository")?.text ?? "")
       : /github\.com\/bitnami\/(charts|bitnami-docker-kafka|containers)/.test(text)

@@ -112,7 +112,9 @@ function zooKeeperOf(values: Values, isOwn: boolean): { servers: readonly Config
 /** The settings in `extraEnvVars`. */
 const variablesIn = (list: YamlPart | undefined): readonly Setting[] =>
   (list?.items ?? []).flatMap((entry) => {
-    const [name = "", value = "{{"] = [entry.at("name")?.text, entry.at("value")?.text]
+    const name = entry.at("name")?.text ?? ""
+    // A value that is no plain text is treated as an unrendered template.
+    const value = entry.at("value")?.text ?? "{{"
     return propertyAfter("KAFKA_CFG_", { name, value, ...placeOf(entry) }) ?? []
   })
 

@@ -109,11 +109,9 @@ function refuseWithoutOperator(inventory: Inventory): void {
       false)
   const found = [...inventory.of("StatefulSet"), ...inventory.of("Pod")].find(isBroker)
   if (found === undefined) return
-  const kind = labelOf(found, "kafka_cr")
-    ? "kafkacluster"
-    : labelOf(found, "strimzi.io/kind")
-      ? "kafka,kafkanodepool"
-      : "kafka"
+  let kind = "kafka"
+  if (labelOf(found, "kafka_cr")) kind = "kafkacluster"
+  else if (labelOf(found, "strimzi.io/kind")) kind = "kafka,kafkanodepool"
   throw mistakeAt(
     found,
     `expected the resource from which an operator made ${titleOf(found)}, found none. Pass the output of kubectl get ${kind} -o yaml too`,

@@ -54,7 +54,8 @@ export function readWorkloads(inventory: Inventory): readonly ConfiguredTopic[] 
 function isCovered(resource: Resource, inventory: Inventory): boolean {
   if (/^(Succeeded|Failed)$/.test(resource.root.at("status", "phase")?.text ?? "")) return true
   return ownersOf(resource).some((owner) => {
-    const [kind = "", name = ""] = [owner.at("kind")?.text, owner.at("name")?.text]
+    const kind = owner.at("kind")?.text ?? ""
+    const name = owner.at("name")?.text ?? ""
     const owners =
       kind === "ReplicaSet" ? inventory.of("Deployment", name.replace(/-\w+$/, "")) : inventory.of(kind, name)
     return kind === "Job" || owners.some((one) => isNear(one, resource))
@@ -102,7 +103,8 @@ function run(server: Server, cluster: Pick<Configured, "cluster">, inventory: In
   const edited = editsOf(server)
   const isAutomatic = contained.settings.some(({ name, value }) => name === "broker.id" && value === "-1")
   const own = contained.settings.filter(({ name }) => !isId(name))
-  const id = kind === "zookeeper" ? "myid" : own.some(({ name }) => name === "process.roles") ? "node.id" : "broker.id"
+  const kafkaId = own.some(({ name }) => name === "process.roles") ? "node.id" : "broker.id"
+  const id = kind === "zookeeper" ? "myid" : kafkaId
   const ephemeral = ephemeralOf(server, inventory)
   const process: Configured = {
     kind,

@@ -46,7 +46,9 @@ export class KcatReader {
   /** Ends the current run. */
   end(): void {
     if (this.#topicsLeft !== undefined && this.#topicsLeft.count > 0) this.#seen.note(this.#topicsLeft.place, cutOff)
-    this.#topicsLeft = this.#topic = this.#brokerCount = undefined
+    this.#topicsLeft = undefined
+    this.#topic = undefined
+    this.#brokerCount = undefined
     this.#brokers.clear()
     this.#down.clear()
   }
@@ -193,7 +195,9 @@ function endOfObject(text: string): number {
   for (let at = 0; at < text.length; at += 1) {
     const sign = text[at]
     if (sign === "{") depth += 1
-    if (sign === "}" && --depth === 0) return at + 1
+    if (sign !== "}") continue
+    depth -= 1
+    if (depth === 0) return at + 1
   }
   return text.length
 }

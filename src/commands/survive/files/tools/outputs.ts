@@ -26,7 +26,8 @@ const signs = new RegExp(
 /** Whether a text has output of one of Kafka's tools outside its comments. */
 export function isToolOutput(written: string): boolean {
   const text = plain(written)
-  for (signs.lastIndex = 0; ; ) {
+  signs.lastIndex = 0
+  for (;;) {
     const at = signs.exec(text)?.index
     if (at === undefined) return false
     if (!/^\s*#/.test(text.slice(text.lastIndexOf("\n", at) + 1, at))) return true

@@ -104,7 +104,8 @@ export class QuorumReader {
   #takeVoters(ids: readonly number[], place: Place): void {
     this.#statusPlace = undefined
     this.end()
-    const [lag, lagTime = -1] = [this.#status.get("MaxFollowerLag"), this.#status.get("MaxFollowerLagTimeMs")]
+    const lag = this.#status.get("MaxFollowerLag")
+    const lagTime = this.#status.get("MaxFollowerLagTimeMs") ?? -1
     const allKeepUp = lagTime < 0 ? lag === 0 : lagTime <= fetchTimeout
     if (!allKeepUp && lag !== undefined) this.#seen.laggingVoter = place
     const isUp = (id: number): boolean => allKeepUp || id === this.#status.get("LeaderId")

@@ -9,6 +9,10 @@ import {
   type Unused,
 } from "../setting.ts"
 
+/** These bound the memory that a huge or corrupt input can take. */
+const idsMax = 1000
+const cachedListsMax = 1_000_000
+
 /** The first line of a topic in `kafka-topics --describe` or `kcat -L`. */
 export interface Heading extends Place {
   readonly partitionCount: number
@@ -48,11 +52,11 @@ export class SeenTopics {
     const list = written.trim()
     const known = this.#lists.get(list)
     if (known !== undefined) return known
-    const parts = list === "" ? [] : list.split(",", 1001)
-    if (parts.length > 1000 || !parts.every((part) => /^\d{1,10}$/.test(part.trim()))) return undefined
+    const parts = list === "" ? [] : list.split(",", idsMax + 1)
+    if (parts.length > idsMax || !parts.every((part) => /^\d{1,10}$/.test(part.trim()))) return undefined
     const ids = parts.map(Number)
     if (new Set(ids).size < ids.length) return undefined
-    if (this.#lists.size < 1_000_000) this.#lists.set(list, ids)
+    if (this.#lists.size < cachedListsMax) this.#lists.set(list, ids)
     return ids
   }
 
@@ -95,7 +99,8 @@ export class SeenTopics {
 
   /** The topics, with a note for each kind of gap in them. */
   described(): { readonly topics: readonly ConfiguredTopic[]; readonly unused: readonly Unused[] } {
-    const [topics, unused]: [ConfiguredTopic[], Unused[]] = [[], []]
+    const topics: ConfiguredTopic[] = []
+    const unused: Unused[] = []
     for (const topic of this.#topics.values()) {
       const { name, file, line, heading } = topic
       if (heading?.isDeleted) unused.push({ kind: "deleted topic", name, file, line })

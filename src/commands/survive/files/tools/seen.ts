@@ -21,7 +21,7 @@ export class Seen {
   readonly #processes = new Map<string, Observed>()
   readonly #notes = new Map<string, Note>()
 
-  /** Keeps a note, at the first place that has its cause. It is a doubt, unless `gap` is null. */
+  /** Keeps a note, at the first place that has its cause. It can make a verdict undecided, unless `gap` is null. */
   note({ file, line }: Place, says: string, gap: Gap | null = "unseen"): void {
     if (!this.#notes.has(says)) this.#notes.set(says, { file, line, says, ...(gap && { gap }) })
   }

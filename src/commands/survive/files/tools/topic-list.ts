@@ -110,7 +110,8 @@ function listsIn(text: string, seen: Seen): PartitionRow["lists"] | undefined {
   if (before !== "") return undefined
   const lists = new Map<string, readonly number[]>()
   for (let at = 0; at < parts.length; at += 2) {
-    const [name = "", value = ""] = [parts[at], parts[at + 1]?.trim()]
+    const name = parts[at] ?? ""
+    const value = parts[at + 1]?.trim() ?? ""
     if (value === "N/A" || name === "MarkedForDeletion") continue
     const ids = seen.topics.ids(value)
     if (ids === undefined) return undefined

@@ -51,7 +51,9 @@ export class Transcript {
   /** Moves to the line that has the character at this offset of `rest`. */
   advanceTo(offset: number): void {
     const target = this.#start + offset
-    while (this.#end < target && this.advance());
+    while (this.#end < target) {
+      if (!this.advance()) return
+    }
   }
 
   /**

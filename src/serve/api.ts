@@ -101,7 +101,7 @@ export function forwarded(
   return errorFields(typeof result === "string" ? [result] : result)
 }
 
-/** The brokers that this one takes for alive. */
+/** The brokers that this one considers alive. */
 export const liveBrokers = ({
   server,
   broker,

@@ -13,6 +13,9 @@ import type { Ports } from "./ports.ts"
 import { Producer } from "./producer.ts"
 import type { Server } from "./server.ts"
 
+/** Draining repeats, because each consumer that leaves starts another rebalance. */
+const drainIntervalMs = 100
+
 type Controls = Omit<
   ServedCluster,
   keyof ServedListener | "listeners" | "listen" | "httpUrl" | "ignoredSettings" | "stop" | "stopped"
@@ -55,5 +58,5 @@ function drain(scene: Scene): void {
   server.endsLongPolls = true
   for (const wake of server.longPolls.keys()) wake()
   expire(scene, ({ kind }) => kind === "join" || kind === "sync")
-  server.clock.after(100, () => drain(scene))
+  server.clock.after(drainIntervalMs, () => drain(scene))
 }

@@ -1,6 +1,9 @@
 import { Clock } from "../wire/clock.ts"
 import { BoundPorts } from "./bound-ports.ts"
 
+/** Clients can cause any number of different warnings, and each one is remembered. */
+const warningsMax = 100
+
 /** What a served cluster or ensemble has of its process: timers, ports and a log. None of it outlives `stop`. */
 export class Host {
   readonly log: (line: string) => void
@@ -29,9 +32,9 @@ export class Host {
     if (this.errors.length > 0) throw this.errors.pop()
   }
 
-  /** Clients try again and again, so each such line is said only once. */
+  /** Clients retry, so each warning is logged only once. */
   warn(line: string): void {
-    if (this.#said.has(line) || this.#said.size >= 100) return
+    if (this.#said.has(line) || this.#said.size >= warningsMax) return
     this.#said.add(line)
     this.log(line)
   }

@@ -18,7 +18,7 @@ export interface StoredBatch {
 /** About what the objects of a batch, and those of each record, take on three brokers. */
 const overhead = { batch: 600, record: 160 }
 
-/** The logs of the model hold numbers. This holds what they stand for. */
+/** The bytes of all record batches. The model's logs hold only the number of each batch. */
 export class Store {
   readonly limit: number
   readonly #batches = new Map<number, StoredBatch>()
@@ -99,7 +99,10 @@ export class Store {
   #collect(): void {
     const named = this.#live()
     for (const [number, { size }] of this.#batches)
-      if (!named.has(number) && this.#batches.delete(number)) this.#used -= size
+      if (!named.has(number)) {
+        this.#batches.delete(number)
+        this.#used -= size
+      }
     this.#mayHaveGarbage = false
     this.#tidyAbove = 2 * this.#used
   }

@@ -5,7 +5,7 @@ import { cleanupTimers } from "./cleanup/schedule.ts"
 import { groupTimers } from "./group-timers.ts"
 import type { Server } from "./server.ts"
 
-/** A timeout that runs. The model says which do, and what follows. */
+/** A running timeout. The model decides which timeouts run, and what happens when one fires. */
 export interface Timer {
   readonly kind: "broker" | "follower" | "election" | "transaction" | "cleanup" | Timeout["timer"]
   readonly key: string

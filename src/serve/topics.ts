@@ -87,7 +87,8 @@ export function addTopic(server: Server, wanted: WantedTopic, validateOnly = fal
     "INVALID_REPLICATION_FACTOR",
     `expected a replication factor from 1 to ${plan.brokers}, the number of brokers, found ${replicationFactor}`,
   ]
-  const refused = mistakeInTopic(server, wanted) ?? overPartitionLimit(server, partitions - Number(isInternal(name)))
+  const countedPartitions = isInternal(name) ? partitions - 1 : partitions
+  const refused = mistakeInTopic(server, wanted) ?? overPartitionLimit(server, countedPartitions)
   if (refused !== null) return refused
   if (replicationFactor < 1 && !wanted.assignment) return wrongFactor
   if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]

@@ -19,7 +19,9 @@ export class ByteWriter {
     if (type === "int64") {
       // The largest long is read as 2^63.
       const high = Math.min(Math.floor(value / 2 ** 32), 2 ** 31 - 1)
-      this.#bytes.writeUInt32BE(Math.min(value - high * 2 ** 32, 2 ** 32 - 1), this.#bytes.writeInt32BE(high, at))
+      const low = Math.min(value - high * 2 ** 32, 2 ** 32 - 1)
+      this.#bytes.writeInt32BE(high, at)
+      this.#bytes.writeUInt32BE(low, at + 4)
     } else if (type === "float64") this.#bytes.writeDoubleBE(value, at)
     else if (type === "uint16" || type === "uint32") this.#bytes.writeUIntBE(value, at, this.#length - at)
     else this.#bytes.writeIntBE(value, at, this.#length - at)

@@ -38,7 +38,9 @@ export class Clock {
   /** The result of some work, or `late` if that takes too long. */
   within<T>(ms: number, work: Promise<T>, late: NoInfer<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      let cancel = (): void => void this.#unarmed.delete(arm)
+      let cancel = (): void => {
+        this.#unarmed.delete(arm)
+      }
       const arm = (): void => {
         cancel = this.after(ms, () => resolve(late))
       }

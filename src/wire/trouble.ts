@@ -11,9 +11,9 @@ export type TroubleKind =
   | "badLength"
   /** A message cannot be read. */
   | "garbled"
-  /** An answer to a request that must get none, such as a write with acks=0. */
+  /** A response to a request that must get none, such as a write with acks=0. */
   | "answeredSendOnly"
-  /** An answer with an id that no open request has. */
+  /** A response with an id that no open request has. */
   | "unasked"
   | "outOfOrder"
 

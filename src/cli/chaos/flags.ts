@@ -1,7 +1,9 @@
 import { parse } from "../input/arguments.ts"
 import { clusterFlags } from "../serve/options.ts"
 
-const [text, texts, toggle] = [{ type: "string" }, { type: "string", multiple: true }, { type: "boolean" }] as const
+const text = { type: "string" } as const
+const texts = { type: "string", multiple: true } as const
+const toggle = { type: "boolean" } as const
 
 /** The flags that a config file may hold too. */
 export const chaosFlags = {

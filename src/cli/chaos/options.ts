@@ -74,6 +74,7 @@ function variableIn(text: string): readonly [name: string, value: string] {
 
 /** Reads `FILE` or `TOPIC=FILE`. A file's own name may have an equals sign too. */
 export function recordSetIn(given: string, note: Note, pathOf = (file: string): string => file): RecordSet {
-  const [, topic, file = given] = (!existsSync(pathOf(given)) && /^([\w.-]+)=(.+)$/.exec(given)) || []
+  const match = existsSync(pathOf(given)) ? null : /^([\w.-]+)=(.+)$/.exec(given)
+  const [, topic, file = given] = match ?? []
   return { topic, file: pathOf(file), records: readRecords(pathOf(file), note) }
 }

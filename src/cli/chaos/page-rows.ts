@@ -50,7 +50,11 @@ function eventsOf({ entries, seconds }: RunTimeline, violation: string | undefin
 /** Retries repeat the same errors. Each gets one row, until an event of another kind comes between. */
 function folded(events: readonly Event[]): readonly Event[] {
   let stretch = 0
-  const groups = groupedBy(events, ({ kind, says }) => (kind === "error" ? `${stretch} ${says}` : stretch++))
+  const groups = groupedBy(events, ({ kind, says }) => {
+    if (kind === "error") return `${stretch} ${says}`
+    stretch += 1
+    return stretch
+  })
   return [...groups.values()].map((same) => ({
     ...same[0],
     lanes: [...new Set(same.flatMap(({ lanes }) => lanes))],

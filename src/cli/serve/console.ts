@@ -6,6 +6,9 @@ import { exitInterrupted } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { changeLines, statusLines, statusText } from "./changes.ts"
 
+/** The status is polled for changes, often enough to look immediate. */
+const pollMs = 200
+
 /** Runs typed commands, and shows what changes. The end of standard input does not end it, because a script may give it none. */
 export async function runConsole(served: ServedCluster | ServedEnsemble, help: string, io: Io): Promise<number> {
   let shown = statusLines(served.status())
@@ -16,7 +19,9 @@ export async function runConsole(served: ServedCluster | ServedEnsemble, help: s
   function showChanges(): number {
     const before = shown
     shown = statusLines(served.status())
-    return changeLines(before, shown).map((line) => io.err(line)).length
+    const lines = changeLines(before, shown)
+    for (const line of lines) io.err(line)
+    return lines.length
   }
   function obey(line: string): void {
     const word = line.trim().toLowerCase()
@@ -37,7 +42,7 @@ export async function runConsole(served: ServedCluster | ServedEnsemble, help: s
     }
   })
   while (!hasQuit && !io.isInterrupted()) {
-    await sleep(200)
+    await sleep(pollMs)
     showChanges()
   }
   input.close()

@@ -10,7 +10,7 @@ const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 
 const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
 
-/** Stands among the requests of an application that uses a compacted topic. It triggers no fault. */
+/** A marker in the list of requests, for an application that uses a compacted topic. It triggers no fault. */
 export const compactionSign = "compaction"
 
 const needs = {
@@ -29,7 +29,7 @@ function needOf(kind: FaultKind): (typeof needs)["group"] | undefined {
 export const lackOf = (kind: FaultKind, requests: readonly string[]): string | undefined =>
   needOf(kind)?.signs.some((sign) => requests.some((api) => api.startsWith(sign))) ? undefined : needOf(kind)?.lack
 
-/** A fault that is named brings the request that it needs. */
+/** The requests of a typical application, plus those that the named faults need. */
 const usualRequests = (faults: ChaosOptions["faults"] = []): readonly string[] => [
   ...new Set([
     ...ofConsumerAndProducer,
@@ -78,7 +78,9 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
   const atDependency = point(4, requests.filter(isDependency), 12)
   function pointsOf(kind: FaultKind): typeof atRecord {
     if (faultKinds[kind].family === "dependency") return atDependency
-    return isOfRecord(kind) ? atRecord : isOfRequest(kind) ? atRequest : [...atRecord, ...atRequest, ...atDependency]
+    if (isOfRecord(kind)) return atRecord
+    if (isOfRequest(kind)) return atRequest
+    return [...atRecord, ...atRequest, ...atDependency]
   }
   return fc.oneof(
     ...kinds.map((kind) => ({

@@ -20,6 +20,11 @@ import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
 import { reportedEnd } from "../transactions.ts"
 
+/** After `drain`, an empty fetch returns quickly, but not at once, or consumers would spin. */
+const drainingWaitMs = 20
+/** A waiting fetch wakes up at this interval, to notice that its connection has closed. */
+const connectionCheckMs = 1000
+
 /** A broker may decline each fetch session, and this one does. It treats each sender as a consumer, and ignores `rackId`. */
 export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
   if (request.sessionEpoch > 0 || request.sessionEpoch < -1) return { errorCode: code("FETCH_SESSION_ID_NOT_FOUND") }
@@ -45,7 +50,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
         readPartition(at, read, findLog(at, { name: topic, topicId }, asked.partition), asked),
       ),
     }))
-    const left = start + (at.server.endsLongPolls ? 20 : request.maxWaitMs) - performance.now()
+    const left = start + (at.server.endsLongPolls ? drainingWaitMs : request.maxWaitMs) - performance.now()
     const isUrgent =
       read.endsSegment ||
       responses.some(({ partitions }) => partitions.some((one) => one.errorCode || one.divergingEpoch))
@@ -57,8 +62,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
         cancel()
         resolve()
       }
-      // It looks each second whether its connection has closed.
-      const cancel = clock.after(Math.min(Math.ceil(left), 1000), wake)
+      const cancel = clock.after(Math.min(Math.ceil(left), connectionCheckMs), wake)
       longPolls.set(wake, read.partitions)
     })
   }
@@ -73,7 +77,7 @@ interface Reading {
   readonly room: number
   readonly partitions: Set<PartitionName>
   bytes: number
-  /** Then it does not wait for more bytes (DelayedFetch.tryComplete). */
+  /** A read that reaches the end of a segment does not wait for more bytes (DelayedFetch.tryComplete). */
   endsSegment: boolean
 }
 

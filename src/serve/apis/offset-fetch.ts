@@ -49,9 +49,8 @@ async function offsetsOf(
       partitions: entries.map(({ entry: { partitionIndex }, found }) => {
         const name = typeof found === "string" ? "" : found.partition
         const { offset = -1n, leaderEpoch = -1, metadata = "" } = offsets?.[name] ?? {}
-        const errorCode = code(
-          withheld.has(name) ? "UNSTABLE_OFFSET_COMMIT" : found === "UNKNOWN_TOPIC_ID" ? found : error,
-        )
+        const topicError = found === "UNKNOWN_TOPIC_ID" ? found : error
+        const errorCode = code(withheld.has(name) ? "UNSTABLE_OFFSET_COMMIT" : topicError)
         return { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch, metadata, errorCode }
       }),
     })),

@@ -24,7 +24,11 @@ export function expireOffsets(server: Server, now = Date.now()): void {
   for (const { broker, id, group, offsets, pending } of all) {
     if (group === null) continue
     const key = emptyGeneration(id, group)
-    const since = key === null ? undefined : after.set(key, before?.get(key) ?? now).get(key)
+    let since: number | undefined
+    if (key !== null) {
+      since = before?.get(key) ?? now
+      after.set(key, since)
+    }
     const expired = Object.entries(offsets)
       .filter(([partition, { time }]) => (since ?? time) <= oldest && mayExpire(consumerCodec, group, partition))
       .filter(([partition]) => !pending.some((one) => one.partition === partition))

@@ -1,6 +1,6 @@
 import type { Undo } from "./types.ts"
 
-/** What a lasting fault has broken. */
+/** A fault that lasts until it is undone, such as a crashed broker or a network partition. */
 export interface Damage {
   /** The command that causes it, such as `hold 3`. */
   readonly command: string
@@ -36,7 +36,9 @@ export class ActiveFaults {
 
   add(damages: readonly Damage[]): Undo {
     this.#all = [...this.#all, ...damages]
-    return () => void this.undo((one) => damages.includes(one))
+    return () => {
+      this.undo((one) => damages.includes(one))
+    }
   }
 
   /** Ends the chosen faults together, and returns whether there were any. */

@@ -11,14 +11,15 @@ import type { LinkEnd } from "./types.ts"
 
 export function cut(scene: Scene, broker: number, from: LinkEnd): Damage {
   const own = brokerProcess(broker)
-  const other =
-    from === "controller"
-      ? controllerProcess
-      : from === "clients"
-        ? outsideClient
-        : brokerProcess(idOf(scene, "broker", from))
+  const other = peerProcess(scene, from)
   if (own === other) refuse("a broker cannot be partitioned from itself")
   return cutLink(scene, `partition-network ${broker} ${from}`, own, other)
+}
+
+function peerProcess(scene: Scene, peer: LinkEnd): Parameters<Scene["driver"]["setLink"]>[0] {
+  if (peer === "controller") return controllerProcess
+  if (peer === "clients") return outsideClient
+  return brokerProcess(idOf(scene, "broker", peer))
 }
 
 export function isolateController(scene: Scene, controller?: number): readonly Damage[] {

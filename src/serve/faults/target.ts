@@ -6,10 +6,10 @@ import type { CaughtRequest, Moment, Undo } from "./types.ts"
 import type { Usage } from "./usages.ts"
 import type { Watchers } from "./watchers.ts"
 
-/** A fault that lasts returns its damage, which has its undo. */
+/** Injects a fault. A fault that lasts returns what is needed to undo it. */
 type Cause<Args extends readonly unknown[]> = (...args: Args) => Damage | readonly Damage[] | undefined
 
-/** The cause of each method of an interface of faults. */
+/** The handler of each method of a fault interface. */
 export type Causes<Faults, Scene> = {
   readonly [Name in keyof Faults]: Faults[Name] extends (...args: infer Args) => void ? Cause<[Scene, ...Args]> : never
 }
@@ -25,7 +25,7 @@ export interface Catch extends Pick<CaughtRequest, "api" | "lose" | "delay">, Pa
 export interface Target<Request extends Catch = Catch> {
   readonly node: "broker" | "server"
   readonly host: Host
-  /** What the causes act on. `settle` lets it react, and closes the connections that a fault has cut. */
+  /** What the handlers act on. `settle` lets it react, and closes the connections that a fault has cut. */
   readonly scene: { readonly active: ActiveFaults; settle(): void }
   readonly causes: Readonly<Record<string, Cause<never>>>
   readonly usages: Readonly<Record<string, Usage>>
@@ -55,7 +55,12 @@ export function inject(target: Target, name: string, [first, ...rest]: readonly 
 /** One method for each fault. They return nothing, because a test runner may call a function that a hook returns. */
 export const faultMethods = <Faults>(target: Target): Faults =>
   Object.fromEntries(
-    Object.keys(target.causes).map((name) => [name, (...args: unknown[]) => void inject(target, name, args)]),
+    Object.keys(target.causes).map((name) => [
+      name,
+      (...args: unknown[]) => {
+        inject(target, name, args)
+      },
+    ]),
   ) as Faults
 
 /** The id of a node, as a number or as a word of a command. */

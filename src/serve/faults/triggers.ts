@@ -54,7 +54,8 @@ export class Triggers<Request extends Catch> {
         onError(cause)
       }
     })
-    if (this.#armed.push(entry) > triggersKept) this.#armed.shift()
+    this.#armed.push(entry)
+    if (this.#armed.length > triggersKept) this.#armed.shift()
     return handle
   }
 }

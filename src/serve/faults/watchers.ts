@@ -16,7 +16,9 @@ export class Watchers<Request> {
 
   readonly add = (watcher: (request: Request, moment: Moment) => void): Undo => {
     this.#all.add(watcher)
-    return () => void this.#all.delete(watcher)
+    return () => {
+      this.#all.delete(watcher)
+    }
   }
 
   announce(request: Request, moment: Moment): void {

@@ -131,10 +131,11 @@ export class Connection implements Visitor, Reader {
     this.#count("received")
     await this.#announce(request, "received")
     const start = performance.now()
-    const [response, message] = (!this.#link.isClosed && request.run()) || []
+    const result = this.#link.isClosed ? undefined : request.run()
     this.keeper.deliver()
     this.#workedMs += performance.now() - start
-    if (response === undefined || message === undefined) return this.close()
+    if (result === undefined) return this.close()
+    const [response, message] = result
     await this.#link.holding(() => {
       this.#send(message)
       return this.#announce(request, "done", { error: response.error, path: response.path })
@@ -145,7 +146,12 @@ export class Connection implements Visitor, Reader {
   async #announce({ api, path }: Request, moment: Moment, response?: ZooKeeperRequest["response"]): Promise<void> {
     const { server, listener, keeper } = this
     const delays: Promise<void>[] = []
-    const faults = { lose: () => this.close(), delay: (ms: number) => void delays.push(keeper.clock.sleep(ms)) }
+    const faults = {
+      lose: () => this.close(),
+      delay: (ms: number) => {
+        delays.push(keeper.clock.sleep(ms))
+      },
+    }
     keeper.watchers.announce({ api, path, server, listener, session: this.#session, response, ...faults }, moment)
     await Promise.all(delays)
   }
@@ -155,7 +161,8 @@ export class Connection implements Visitor, Reader {
     if (asked.id !== 0n) this.#session = hex(asked.id)
     const run: Request["run"] = () => {
       const lease = this.keeper.sessions.open(this, asked)
-      if (typeof lease !== "object") return lease && [{ error: "SessionExpired" }, writeTicket(asked, newTicket(0))]
+      if (lease === undefined) return undefined
+      if (lease === "expired") return [{ error: "SessionExpired" }, writeTicket(asked, newTicket(0))]
       this.#isAttached = true
       this.#session = inHex(lease.id)
       return [{}, writeTicket(asked, { ...lease, id: BigInt(this.#session) })]

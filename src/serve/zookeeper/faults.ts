@@ -54,7 +54,9 @@ const causes: Causes<EnsembleFaults, Keeper> = {
     if (keeper.driver.leader === null) refuse("no session can expire while the ensemble has no quorum")
     for (const { id } of chosen) keeper.sessions.end(id)
   },
-  heal: ({ active }) => void active.undo(({ kind }) => kind === "link" || kind === "silence"),
+  heal({ active }): undefined {
+    active.undo(({ kind }) => kind === "link" || kind === "silence")
+  },
 }
 
 /** All faults of an ensemble. The library's methods, the commands and `chaos` are built on this. */

@@ -21,7 +21,8 @@ export function quota(host: Host, memory: number): Admission {
   return ({ nodes }, { changes }) => {
     let { count, size } = used
     for (const [path, node] of Object.entries(changes)) {
-      count += Number(node !== null) - Number(path in nodes)
+      if (path in nodes) count -= 1
+      if (node !== null) count += 1
       size += sizeOf(path, node) - sizeOf(path, nodes[path])
     }
     const limit = count > nodesMax ? "its limit of 10,000 znodes" : size > memory && "its memory limit"

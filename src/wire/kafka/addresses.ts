@@ -23,8 +23,9 @@ export function addressesOf(
 ): { readonly addresses: ReadonlyMap<number, Address>; readonly missing: readonly Address[] } {
   const likely = ({ port }: Address): Address | undefined => {
     if (brokers.length === 1) return given[0]
-    const [ours, theirs] = [given, brokers].map((all) => all.filter((one) => one.port === port))
-    return ours?.length === 1 && theirs?.length === 1 ? ours[0] : undefined
+    const ours = given.filter((one) => one.port === port)
+    const theirs = brokers.filter((one) => one.port === port)
+    return ours.length === 1 && theirs.length === 1 ? ours[0] : undefined
   }
   const addresses = new Map<number, Address>()
   const missing: Address[] = []

@@ -8,7 +8,7 @@ interface Sent {
   /** A bare SASL token has none. */
   readonly id?: number
   readonly name: string
-  /** Missing if no answer may come. */
+  /** Missing if no response may come. */
   readonly receive?: (bytes: Buffer) => void
   readonly fail?: (trouble: Trouble) => void
 }
@@ -73,7 +73,7 @@ export class Channel {
   }
 }
 
-/** A broker answers in the order of the requests. */
+/** A broker responds in the order of the requests. */
 function receive(sent: Sent[], message: Buffer): void {
   const isBare = sent[0] !== undefined && sent[0].id === undefined
   if (!isBare && message.length < 4) throw new Trouble("garbled", "the server sent a response without a correlation id")

@@ -26,7 +26,7 @@ export interface CallOptions {
   readonly maxVersion?: number | undefined
   /** The request gets exactly this version, even if the broker does not offer it. */
   readonly version?: number | undefined
-  /** Gets the number of bytes that follow the last field of the answer. */
+  /** Gets the number of bytes that follow the last field of the response. */
   readonly onSurplus?: ((count: number) => void) | undefined
 }
 
@@ -65,7 +65,7 @@ export class Connection {
     return this.#channel.socket.isOpen
   }
 
-  /** Why the connection has ended, and so why a call got no answer. */
+  /** Why the connection has ended, and so why a call got no response. */
   get trouble(): Trouble | undefined {
     return this.#channel.socket.trouble
   }
@@ -75,7 +75,7 @@ export class Connection {
     return (performance.now() - this.#openedAt) / this.#lifetime
   }
 
-  /** Milliseconds since the last answer. */
+  /** Milliseconds since the last response. */
   get idleTime(): number {
     return performance.now() - this.#usedAt
   }
@@ -85,7 +85,7 @@ export class Connection {
     return Math.max(0, this.#mutedUntil - performance.now())
   }
 
-  /** Closes once the open requests have their answers. */
+  /** Closes once the open requests have their responses. */
   retire(): void {
     void Promise.allSettled([this.#lastCall]).then(() => this.close())
   }
@@ -106,7 +106,7 @@ export class Connection {
     return version >= first ? version : undefined
   }
 
-  /** Closes the connection if no answer comes in time, so that none can come later. */
+  /** Closes the connection if no response comes in time, so that none can come later. */
   async call<A extends Api>(api: A, request: Requests[A], options: CallOptions = {}): Promise<Answers[A] | Silence> {
     const version = options.version ?? this.versionOf(api, options.maxVersion)
     if (version === undefined) return "UNSUPPORTED_VERSION"
@@ -123,7 +123,7 @@ export class Connection {
     }
   }
 
-  /** Sends a request that gets no answer, as a write with acks=0. Returns whether it has left. */
+  /** Sends a request that gets no response, as a write with acks=0. Returns whether it has left. */
   sendOnly<A extends Api>(api: A, request: Requests[A], options: CallOptions = {}): boolean {
     const version = options.version ?? this.versionOf(api, options.maxVersion)
     if (version === undefined || !this.isOpen) return false

@@ -13,7 +13,7 @@ export type Type =
 /** A field of a Kafka message: its type, and the versions that have it. */
 export class Field<Value> {
   readonly type: Type
-  /** The value where a request does not give one, or where the version of an answer lacks the field. */
+  /** The value where a request does not give one, or where the version of a response lacks the field. */
   readonly fallback: Value
   readonly first: number = 0
   readonly last: number = Number.POSITIVE_INFINITY
@@ -46,7 +46,7 @@ export class Field<Value> {
     return this.#with<Value | null>({ isNullable: true, fallback: null })
   }
 
-  /** For a field that is null only in answers to requests that we do not send. */
+  /** For a field that is null only in responses to requests that we do not send. */
   nullAsEmpty(): Field<Value> {
     return this.#with({ isNullable: true })
   }

@@ -102,7 +102,7 @@ export function readAnswer<A extends Api>(
 ): Answers[A] {
   const reading = readingOf(api, version)
   const read = (from: ByteReader): Struct => {
-    // The header of this answer has no tags, so that each client can read it.
+    // The header of this response has no tags, so that each client can read it.
     if (api !== "ApiVersions") within("header", () => readStruct(from, headerTags, reading))
     const answer = readStruct(from, apis[api].answer, reading)
     onSurplus?.(from.bytes(from.left).length)

@@ -27,7 +27,7 @@ export class History {
     return this.#size > limits.work
   }
 
-  /** An ended history takes no more lines. Its open requests stay without an answer. */
+  /** An ended history takes no more lines. Its open requests stay without a response. */
   get isEnded(): boolean {
     return this.#isEnded
   }

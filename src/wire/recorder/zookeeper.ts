@@ -12,7 +12,7 @@ export interface ZooKeeperServer {
 
 export interface Habits {
   readonly forms: Forms
-  /** The fields of answers that the history does not get. */
+  /** The fields of responses that the history does not get. */
   readonly hidden: readonly string[]
 }
 
@@ -74,7 +74,7 @@ export class ZooKeeperClient {
     })
   }
 
-  /** A read without an answer failed. A write without one may have happened. */
+  /** A read without a response failed. A write without one may have happened. */
   run(operation: Operation): Promise<Outcome<Success>> {
     const { f, ...request } = operation
     this.#requests += 1

@@ -124,7 +124,9 @@ function readMulti(from: JuteReader, { operations }: MultiOperation): Result {
   const results: Result[] = []
   const failures: string[] = []
   for (let count = 0; ; count += 1) {
-    const [type, isEnd] = [from.int(), from.bool(), from.int()]
+    const type = from.int()
+    const isEnd = from.bool()
+    from.int() // the error, which a failed result repeats
     if (isEnd) break
     if (count === operations.length) throw new Garbled("a multi has more results than operations")
     const opcode = partOpcodes.find((name) => opcodes[name] === type)

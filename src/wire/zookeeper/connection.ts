@@ -4,7 +4,10 @@ import { inSeconds, Trouble } from "../trouble.ts"
 import { JuteReader, JuteWriter } from "./jute.ts"
 import { ids, type Reply, type Request, requests } from "./requests.ts"
 
-/** What a client shows to open a session, or to resume it. */
+/** Several pings fit into a session timeout, so that a late one does no harm. The minimum prevents a flood. */
+const pingIntervalMs = (sessionMs: number): number => Math.max(50, sessionMs / 6)
+
+/** The fields that a ConnectRequest and its ConnectResponse share. A client sends them again to resume its session. */
 export interface Ticket {
   /** 0 for a new session. */
   readonly id: bigint
@@ -27,7 +30,7 @@ export interface Listener {
 
 export const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
 
-/** A request that has no answer yet. The handshake has no id. */
+/** A request that has no response yet. The handshake has no id. */
 interface Sent {
   readonly id?: number
   readonly receive: (from: JuteReader) => void
@@ -51,7 +54,7 @@ export class Connection {
     this.#timeLimit = timeLimit
   }
 
-  /** The timeout holds for each answer too. */
+  /** The timeout holds for each response too. */
   static async open(address: Address, options: DialOptions, listener: Listener = {}): Promise<Connection> {
     const sent: Sent[] = []
     const onMessage = (message: Buffer): void => receive(sent, new JuteReader(message), listener)
@@ -78,8 +81,10 @@ export class Connection {
       return "expired"
     }
     // A ping that fails closes the connection, and the next request reports that.
-    const ping = (): void => void this.send(requests.ping).catch(() => {})
-    if (this.isOpen) this.#pings = setInterval(ping, Math.max(50, granted.timeout / 6))
+    const ping = (): void => {
+      this.send(requests.ping).catch(() => {})
+    }
+    if (this.isOpen) this.#pings = setInterval(ping, pingIntervalMs(granted.timeout))
     return granted
   }
 
@@ -104,7 +109,7 @@ export class Connection {
   }
 }
 
-/** Answers come in the order of the requests. Those with a fixed id, which is negative, may come at any time. */
+/** Responses come in the order of the requests. Those with a fixed id, which is negative, may come at any time. */
 function receive(sent: Sent[], from: JuteReader, { onWatch }: Listener): void {
   const isHandshake = sent[0] !== undefined && sent[0].id === undefined
   const id = isHandshake ? undefined : from.int()

@@ -93,7 +93,9 @@ const opcodesByType = new Map(Object.entries(opcodes).map(([name, type]): [numbe
 function readParts(from: JuteReader): readonly Part[] {
   const parts: Part[] = []
   for (;;) {
-    const [type, isEnd] = [from.int(), from.bool(), from.int()]
+    const type = from.int()
+    const isEnd = from.bool()
+    from.int() // the error, which a request does not use
     if (isEnd) return parts
     const opcode = opcodesByType.get(type) as keyof typeof partReaders
     if (!(opcode in partReaders)) throw new Garbled(`a multi has an operation of the type ${type}`)

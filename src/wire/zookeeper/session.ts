@@ -73,7 +73,7 @@ export class Session {
     return this.#connection !== undefined
   }
 
-  /** Opens the session at a server, or moves it there. Undefined if the server does not answer, or knows less than the session. */
+  /** Opens the session at a server, or moves it there. Undefined if the server does not respond, or knows less than the session. */
   async connect(port: number, host = "127.0.0.1"): Promise<"connected" | "expired" | undefined> {
     this.drop()
     // ZooKeeper's own client leaves a silent server after this time too.

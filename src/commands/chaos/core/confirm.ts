@@ -4,25 +4,25 @@ import type { ApplicationFailure } from "../types.ts"
 import type { Failed, FailureOf, Job, Outcome, PlanOf, PropertyOf, SearchSetup } from "./outcome.ts"
 import type { Player } from "./player.ts"
 
-/** How one failure is put to the test. */
+/** How to shrink and confirm one failure. */
 export interface Trial<Setup, Run extends Outcome> {
   readonly found: Failed<Run>
-  /** About so long may shrinking take. */
+  /** The time budget for shrinking. Runs that have begun may exceed it. */
   readonly seconds: number
   /** How the runs of each phase differ from those of the search. */
   readonly changes: Partial<Record<"shrink" | "rerun" | "control", Partial<Setup>>>
-  /** What a run without faults says against the failure, if anything. */
+  /** Why the control run, which has no faults, makes the failure undecided. Undefined if it does not. */
   objectionOf(control: Run): string | undefined
   failureOf(played: Failed<Run>): ApplicationFailure<PropertyOf<Run>>
 }
 
-/** A `control` without faults that has failed too is the cause of the doubt. */
+/** Why a failure was not confirmed. `control` is set if the run without faults has failed too. */
 interface Objection<Run> {
   readonly doubt: string
   readonly control?: Run
 }
 
-/** A failure stands, or it gives way to a doubt. */
+/** A failure is either confirmed or undecided. */
 type Confirmation<Run extends Outcome> = { readonly failure: FailureOf<Run> } | Objection<Run>
 
 const isLike = <Run extends Outcome>(played: Run, { breach }: Outcome): played is Failed<Run> =>
@@ -70,10 +70,11 @@ async function rerun<Setup extends SearchSetup<Run>, Run extends Outcome>(
   plan: PlanOf<Run>,
 ): Promise<readonly Run[] | Objection<Run>> {
   const withoutFaults: Job<Setup, Run> = { plan: [], changes: changes.control }
-  const isShort = (setup.parallel ?? 1) <= 2
+  // With little parallelism, each further rerun makes the user wait longer.
+  const rerunCount = (setup.parallel ?? 1) <= 2 ? 2 : 4
   const jobs = [
     ...(plan.length > 0 ? [withoutFaults] : []),
-    ...Array<Job<Setup, Run>>(isShort ? 2 : 4).fill({ plan, changes: changes.rerun }),
+    ...Array<Job<Setup, Run>>(rerunCount).fill({ plan, changes: changes.rerun }),
   ]
   const runs: Run[] = []
   let objection: Objection<Run> | undefined

@@ -19,7 +19,7 @@ export interface Account extends Pick<Outcome, "log" | "breach">, Pick<RunTimeli
 
 const storyMax = 24
 const excerptMax = 8
-/** Of each kind. */
+/** The limit for timeline entries of each kind. */
 const entriesMax = 200
 const logMax = 2000
 

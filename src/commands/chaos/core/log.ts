@@ -6,6 +6,8 @@ import { reason } from "../../../support/file.ts"
 import type { RunLogLine } from "../types.ts"
 
 const linesKept = 20_000
+/** Lines in memory are cut to this length. The file has them whole. */
+const lineLengthMax = 500
 const bytesMax = 256 * 2 ** 20
 
 /** All that the processes of one run print: whole in a file, and shortened in memory for the report. */
@@ -23,9 +25,9 @@ export class RunLog {
   }
 
   print(source: string, line: string): void {
-    // The first error often explains the later ones, so lines go from the middle.
-    if (this.lines.push({ at: this.#now(), source, line: line.slice(0, 500) }) > linesKept)
-      this.lines.splice(linesKept / 2, linesKept / 4)
+    this.lines.push({ at: this.#now(), source, line: line.slice(0, lineLengthMax) })
+    // The first error often explains the later ones, so lines are dropped from the middle.
+    if (this.lines.length > linesKept) this.lines.splice(linesKept / 2, linesKept / 4)
     this.write(source, line)
   }
 
@@ -63,5 +65,7 @@ function newFolderIn(parent: string): string {
 /** Gives a check a new folder for its logs, which stays only if it is not empty. */
 export async function withLogFolder<T>(parent: string | undefined, check: (folder: string) => Promise<T>): Promise<T> {
   const folder = newFolderIn(parent ?? tmpdir())
-  return check(folder).finally(() => readdirSync(folder).length === 0 && rmdirSync(folder))
+  return check(folder).finally(() => {
+    if (readdirSync(folder).length === 0) rmdirSync(folder)
+  })
 }

@@ -1,13 +1,13 @@
 import type { ApplicationFailure, FaultReport, ShrunkFailure } from "../types.ts"
 import type { RunLog } from "./log.ts"
 
-/* This folder supervises instances, plays runs and shrinks failures. It knows neither Kafka nor ZooKeeper. */
+/* This folder supervises instances, runs fault plans and shrinks failures. It knows neither Kafka nor ZooKeeper. */
 
 interface Fault {
   readonly kind: string
 }
 
-/** A run that has ended. It has passed if it has neither a breach nor a doubt. */
+/** A run that has ended. It has passed if it has no violation and is not undecided. */
 export interface Outcome {
   readonly plan: readonly Fault[]
   readonly fired: readonly Fault[]
@@ -51,7 +51,7 @@ export interface Job<Setup, Run extends Outcome> {
   readonly isSecondChance?: boolean
 }
 
-/** What the player asks of one run. */
+/** What the runner asks of one run. */
 export interface Order<Run extends Outcome> {
   readonly plan: PlanOf<Run>
   /** The value of `{run}`. */

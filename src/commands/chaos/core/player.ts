@@ -8,7 +8,7 @@ type Play<Setup, Run extends Outcome> = (setup: Setup, order: Order<Run>) => Pro
 /** Concurrent checks in one process must not get the same `{run}`. */
 let runs = 0
 
-/** Plays the runs of one check, and keeps the logs of the first run and of those that did not pass. */
+/** Runs the plans of one check, and keeps the logs of the first run and of those that did not pass. */
 export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
   readonly #play: Play<Setup, Run>
   readonly #folder: string
@@ -40,18 +40,22 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
 
   async play(setup: Setup, { plan, changes }: Job<Setup, Run>, onStall?: (provisional: Run) => void): Promise<Run> {
     const count = this.#count++
-    const onStep = (step: string): unknown => count === Math.min(...this.#open) && this.tell(this.#phase, step)
+    const onStep = (step: string): void => {
+      const isOldest = count === Math.min(...this.#open)
+      if (isOldest) this.tell(this.#phase, step)
+    }
     this.#open.add(count)
+    runs += 1
     const played = await this.#play(
       { ...setup, ...changes },
-      { plan, run: ++runs, index: count, logFolder: this.#folder, onStep, onStall },
+      { plan, run: runs, index: count, logFolder: this.#folder, onStep, onStall },
     )
     this.#open.delete(count)
     if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
     return played
   }
 
-  /** Plays jobs side by side. Once `isEnough` says so, or one throws, the others are stopped and not counted. */
+  /** Runs jobs concurrently. Once `isEnough` returns true, or a job throws, the others are stopped and not counted. */
   async playAll(
     setup: Setup,
     next: () => Job<Setup, Run> | undefined,
@@ -92,7 +96,7 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
   }
 }
 
-/** Gives a check its player. Logs stay unless the check passes. */
+/** Gives a check its runner. Logs stay unless the check passes. */
 export const withPlayer = <
   Setup extends SearchSetup<Run>,
   Run extends Outcome,

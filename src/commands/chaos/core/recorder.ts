@@ -1,6 +1,6 @@
 import type { EventsOf, LifeData, Stamped } from "./events.ts"
 
-/** For each kind. An application that loops could cause events without end. */
+/** The limit for each event kind. An application that loops could cause events without end. */
 const eventsMax = 200_000
 
 type Lists<Data> = { [Kind in keyof Data]: Stamped<Data[Kind]>[] }

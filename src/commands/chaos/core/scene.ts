@@ -37,22 +37,30 @@ export async function until(
   return holds()
 }
 
-/** Gives one run its scene. Only its log is left afterwards. An error takes precedence over the verdict. */
+/** Gives one run its context. Only its log is left afterwards. An error takes precedence over the verdict. */
 export async function withScene<Run extends Outcome>(
   { setup, journal }: Pick<Scene, "setup" | "journal">,
   { run, logFolder }: Order<Run>,
   play: (scene: Scene) => Promise<Run>,
 ): Promise<Run> {
-  const errors = [] as unknown[]
-  const cleanUps = [] as (() => unknown)[]
-  const fail = (error: unknown): undefined => void errors.push(error)
+  const errors: unknown[] = []
+  const cleanUps: (() => unknown)[] = []
+  const fail = (error: unknown): undefined => {
+    errors.push(error)
+  }
   let isDisposed = false
-  const defer = (cleanUp: () => unknown): void => void (isDisposed ? cleanUp() : cleanUps.push(cleanUp))
+  const defer = (cleanUp: () => unknown): void => {
+    if (isDisposed) cleanUp()
+    else cleanUps.push(cleanUp)
+  }
   const shouldStop = (): boolean => errors.length > 0 || setup.shouldStop?.() === true
   async function open(): Promise<Run> {
     const clock = new Clock(fail)
     const log = new RunLog(join(logFolder, `run-${run}.log`), () => journal.now)
-    defer(() => [log.close(), clock.stop()])
+    defer(() => {
+      log.close()
+      clock.stop()
+    })
     journal.on("start", ({ instance }) => log.write("quorate", `${instance} starts`))
     journal.on("exit", (exit) => log.write("quorate", exitText(exit)))
     journal.on("note", ({ says }) => log.write("quorate", says))

@@ -19,7 +19,7 @@ import { Tally } from "./tally.ts"
 
 /** What the runs without faults have shown. */
 export interface Calibration<Setup, Run> {
-  /** With what was learnt, and with the number of concurrent runs. */
+  /** With the application's profile and the number of concurrent runs. */
   readonly setup: Setup
   /** If one of them has not passed, faults would prove nothing. */
   readonly runs: readonly [Run, ...Run[]]
@@ -48,14 +48,14 @@ const recordOf = <Name extends string, Value>(
 export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome> {
   protected abstract readonly schedule: Agenda<Setup, Run>
   protected readonly tally: Tally<Run>
-  /** Each with the run that shows it. */
+  /** The reasons why the check is undecided, each with the run that shows it. */
   protected readonly doubts = new Map<string, Run>()
   protected calibration: Calibration<Setup, Run>
   /** Whether a run has caught up after a stall. Then the next stall is not worth an early look. */
   protected hasRecovered = false
   readonly #player: Player<Setup, Run>
   readonly #failures: FailureOf<Run>[] = []
-  /** The time for confirming failures, which is not taken from that of a default check. */
+  /** Seconds spent on confirming failures. They do not count against the default time limit. */
   #aside = 0
 
   constructor(calibration: Calibration<Setup, Run>, player: Player<Setup, Run>) {
@@ -184,8 +184,9 @@ export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome
     const doubts = [...new Set([...this.doubts.keys(), ...this.#gaps()])]
     const [shown = runs[0]] = this.doubts.values()
     const hasSearched = runs.every(hasPassed)
+    const verdictWithoutFailure = doubts.length > 0 ? "undecided" : "passed"
     return {
-      verdict: failure ? "violated" : doubts.length > 0 ? "undecided" : "passed",
+      verdict: failure ? "violated" : verdictWithoutFailure,
       ...(failure ? { failure, otherFailures, logs: failure.logs } : doubts.length > 0 && this.evidenceOf(shown)),
       doubts,
       notes: [

@@ -4,6 +4,9 @@ import { environmentOf, filled, type Places } from "../options/placeholders.ts"
 import { startGroup } from "./process-group.ts"
 import { type Scene, until } from "./scene.ts"
 
+/** An error message quotes only the end of the output, because the log has all of it. */
+const errorTail = { lines: 3, lineLength: 200 }
+
 interface ShellOptions {
   /** Default: `startTimeout`. */
   readonly seconds?: number
@@ -25,7 +28,8 @@ export async function runShell(
   const last: string[] = []
   function print(line: string): void {
     log.print(option, line)
-    last.splice(0, last.push(line.trim().slice(0, 200)) - 3)
+    last.push(line.trim().slice(0, errorTail.lineLength))
+    if (last.length > errorTail.lines) last.shift()
   }
   const group = startGroup([filled(command, places)], {
     env: environmentOf(setup.env, places),

@@ -12,7 +12,10 @@ export interface Supervised {
 
 /** As long as Docker waits before it kills. */
 const stopSeconds = 10
+/** The delay before a restart, so that a crash loop does not spin. */
 const restartMs = 500
+/** Short, because the run cannot continue until the instance has started or ended. */
+const pollMs = 5
 
 /** How runtimes, Spring, Quarkus, Kafka Streams and embedded stores say that another process is in the way. */
 const clashes =
@@ -64,7 +67,7 @@ export abstract class Supervisor<Instance extends Supervised> {
     if (instance.status === "ended" || !instance.running) return
     instance.status = "stopping"
     instance.running.kill()
-    while (this.living.includes(instance)) await this.#scene.clock.sleep(5)
+    while (this.living.includes(instance)) await this.#scene.clock.sleep(pollMs)
   }
 
   async stop(instance: Instance): Promise<void> {
@@ -92,7 +95,7 @@ export abstract class Supervisor<Instance extends Supervised> {
   /** Ends all instances, and starts no more. All their reports have arrived after that. */
   async close(isPolite: boolean): Promise<void> {
     this.#isClosed = true
-    while (this.coming > 0) await this.#scene.clock.sleep(5)
+    while (this.coming > 0) await this.#scene.clock.sleep(pollMs)
     if (isPolite) await Promise.all(this.living.map((one) => this.stop(one)))
     await Promise.all(this.living.map((one) => this.kill(one)))
   }

@@ -1,8 +1,9 @@
 import type { KindOf, Outcome, PropertyOf, SearchSetup } from "./outcome.ts"
 
 const zeros = <Name>(names: readonly Name[]): Map<Name, number> => new Map(names.map((name) => [name, 0]))
-const raise = <Name>(counts: Map<Name, number>, name: Name, by = 1): void =>
-  void counts.set(name, (counts.get(name) ?? 0) + by)
+const raise = <Name>(counts: Map<Name, number>, name: Name, by = 1): void => {
+  counts.set(name, (counts.get(name) ?? 0) + by)
+}
 
 /** The sums over the runs of a check. */
 export class Tally<Run extends Outcome> {

@@ -24,7 +24,7 @@ export interface Instance extends Supervised {
   readonly holds: Set<Promise<void>>
 }
 
-/** From the first request to the first work. */
+/** How long an instance still counts as starting after its first request, because it must join its group. */
 const joinSeconds = 15
 
 type Work = (instance: Instance, id: string) => Promise<void>

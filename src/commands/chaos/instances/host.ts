@@ -16,10 +16,12 @@ export interface KafkaHost extends Host, Omit<ApplicationContext, "crash" | "env
 export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<KafkaHost, "work" | "ended"> {
   const { setup, journal, log } = stage
   const { name, holds } = instance
-  const report = (what: EventData["report"]["what"]) => (id: string) =>
-    void journal.add("report", { what, id, instance: name })
-  const output = (sink: string, value: string, claims?: string): void =>
-    void journal.add("output", { sink, slot: `${journal.events.output.length}`, key: null, value, claims, by: name })
+  const report = (what: EventData["report"]["what"]) => (id: string) => {
+    journal.add("report", { what, id, instance: name })
+  }
+  const output = (sink: string, value: string, claims?: string): void => {
+    journal.add("output", { sink, slot: `${journal.events.output.length}`, key: null, value, claims, by: name })
+  }
   return {
     brokers: [...places.brokers],
     bootstrapServers: places.brokers.join(),
@@ -41,7 +43,9 @@ export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<K
         release = resolve
       })
       holds.add(hold)
-      return () => holds.delete(hold) && release()
+      return () => {
+        if (holds.delete(hold)) release()
+      }
     },
   }
 }

@@ -22,7 +22,10 @@ export async function untilSteady({ cluster, clock, journal }: Stage, { name, ho
     await clock.sleep(stepMs)
     const underWay = fault.filter(({ number }) => !journal.isOver && !recovery.some(({ of }) => of === number))
     const isDisturbed = fault.length > before || underWay.some((one) => faultKinds[one.fault.kind].family === "cluster")
-    if (isDisturbed || holds.size > 0) [ms, fetches] = [0, 0]
+    if (isDisturbed || holds.size > 0) {
+      ms = 0
+      fetches = 0
+    }
   }
   unwatch()
 }

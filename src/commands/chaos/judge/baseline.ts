@@ -12,11 +12,11 @@ export interface SinkBaseline {
   readonly fields: readonly string[]
   /** Whether each of those outputs also appears equally often. */
   readonly hasCounts: boolean
-  /** In these, each key ends with the same value. */
+  /** In these fields, each key ends with the same value. */
   readonly lastFields: readonly string[]
   /** Whether updates of a key may be merged, so that only its last value counts. */
   readonly isTable: boolean
-  /** These depend on the order of processing, but reach the same maximum, as a running total does. */
+  /** Fields that depend on the order of processing, but reach the same maximum, as a running total does. */
   readonly totals: readonly string[]
   readonly leftOut: readonly string[]
   /** Whether outputs replace each other, and their amounts differ between the runs, as with a counter that nobody resets. */
@@ -40,7 +40,7 @@ export const signatureOf = (one: Appearance, fields: readonly string[]): string 
 export const lastOfEachKey = (outputs: readonly Appearance[]): ReadonlyMap<string | null, Appearance> =>
   new Map(outputs.filter(({ output }) => output.key !== null).map((one) => [one.output.key, one]))
 
-/** A tombstone has none. */
+/** The values of a field. Outputs without the field, such as tombstones, are skipped. */
 const valuesIn = (outputs: readonly Appearance[], field: string): readonly string[] =>
   outputs.map((one) => valueIn(one, field)).filter((value) => value !== undefined)
 
@@ -153,14 +153,14 @@ function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specific
   return { sink, outputs, isTraced, ...compared, leftOut, isDrifting }
 }
 
-/** Learns the specification from runs without faults on the same input. Of dead letters, it knows only their inputs. */
+/** Learns the specification from runs without faults on the same input. For dead letters, it records only which inputs they contain. */
 export const baselineOf = (ledgers: readonly Ledger[], spec: Specification): Baseline =>
   [...new Set(ledgers.flatMap(({ stored }) => stored.map(({ output }) => output.sink)))]
     .filter((sink) => isEvidence(spec, sink))
     .map((sink) => sinkBaselineOf(sink, ledgers, spec))
     .filter(({ sink, isTraced }) => isTraced || !isDeadLetter(spec, sink))
 
-/** Whether a comparison with it could not notice a lost input. */
+/** Whether a baseline compares too little to notice a lost input. */
 export function isBlind({
   outputs,
   isTraced,

@@ -87,11 +87,10 @@ const missingOutput: Check = (expected, found) => {
     if (count >= (hasCounts ? same.length : 1)) continue
     const other = standInFor(wanted, expected, found)
     const what = contentText(wanted.output)
-    const says = other
-      ? `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
-      : count === 0
-        ? `the output with ${what} is missing from ${sink}`
-        : `${sink} got ${counted(count, "output")} like that with ${what}, but ${same.length} without faults`
+    let says = `the output with ${what} is missing from ${sink}`
+    if (other) says = `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
+    else if (count > 0)
+      says = `${sink} got ${counted(count, "output")} like that with ${what}, but ${same.length} without faults`
     return { id: idOf(expected, wanted), isLoss: !other, says }
   }
   return undefined
@@ -134,16 +133,16 @@ function shortfall(
 const lowTotal: Check = (expected, found) => shortfall(expected, found, expected.totals, [])
 
 const anyDifference: Check = (expected, found) =>
-  [lostInput, lastValue, missingOutput, extraOutput, lowTotal].reduce<Difference | undefined>(
-    (first, check) => first ?? check(expected, found),
-    undefined,
-  )
+  lostInput(expected, found) ??
+  lastValue(expected, found) ??
+  missingOutput(expected, found) ??
+  extraOutput(expected, found) ??
+  lowTotal(expected, found)
 
 const anyButOvercount: Check = (expected, found) => {
   const numbers = amountsAmong([...new Set([...expected.fields, ...expected.lastFields])], expected.outputs)
-  const [fields = [], lastFields = []] = [expected.fields, expected.lastFields].map((some) =>
-    some.filter((field) => !numbers.includes(field)),
-  )
+  const fields = expected.fields.filter((field) => !numbers.includes(field))
+  const lastFields = expected.lastFields.filter((field) => !numbers.includes(field))
   return (
     anyDifference({ ...expected, fields, lastFields, hasCounts: false }, found) ??
     shortfall(expected, found, numbers, fields)
@@ -174,7 +173,8 @@ export function compared(
     events.input.some(({ outcome }) => outcome === "unknown") ||
     events.fed.some(({ isCutShort }) => isCutShort)
   const mayOvercount = spec.allowOvercount && ledger.inputs.some((input) => deliveries(input) > 1)
-  const check = isReduced ? lostInput : mayOvercount ? anyButOvercount : anyDifference
+  const valueCheck = mayOvercount ? anyButOvercount : anyDifference
+  const check = isReduced ? lostInput : valueCheck
   const expected = baseline.map((one) =>
     isReduced
       ? {

@@ -3,12 +3,36 @@ import { crashesIn, type Ending, livingIn } from "./events.ts"
 import { isFed, mainSinks, regularSinks, type Specification } from "./specification.ts"
 import { completeSinks, type Standing, standingOf } from "./standing.ts"
 
-/** So many exits in a row, without a fault and without progress, are a loop. */
+/** This many exits in a row, without a fault and without progress, count as a crash loop. */
 export const crashesMax = 8
-/** So many records show that an application is at work. */
+/** The number of records that shows that an application is working. */
 export const recordsMin = 18
 /** Longer than the usual interval of heartbeats. */
 export const silentSeconds = 6
+
+// Waits without progress are fractions or multiples of `timeout`, so that one option scales all of them.
+
+/** An application that has committed all its inputs has little left to do, so this is the shortest wait. */
+const drainWait = (timeout: number): number => timeout / 6
+/** Shorter than a stall, so that the application can still recover after its silent members have been expired. */
+const memberExpiryWait = (timeout: number): number => timeout / 5
+/** Repeated attempts at one record already indicate a loop, so this wait is shorter than that for a stall. */
+const repeatWait = (timeout: number): number => timeout / 3
+/** Longer than `drainWait`, for an application that may have an outbox, or whose pace is not known yet. */
+const lateOutputWait = (timeout: number): number => timeout / 2
+/** Many clients retry after 30 or 60 s, so a stall gets more than twice the timeout to resolve. */
+const stallWait = (timeout: number): number => 2.5 * timeout
+
+/** Timing varies between runs, so a wait is this multiple of the longest output gap that calibration has seen. */
+const gapFactor = 2
+/** Added to that wait, because the measured gap can be almost 0. */
+const gapMarginSeconds = 2
+/** A producer cannot report that it is done, so this much silence without a pending send counts as done. */
+const producerIdleSeconds = 3
+/** A rebalance can redeliver a slow record, so only more attempts than this count as a loop. */
+const slowAttemptsMax = 3
+/** Each forced expiry restarts the wait for progress, so a stalled run would never end without a limit. */
+const expiriesMax = 3
 
 /** For how many seconds the application must be quiet before a run ends in each way. */
 interface Waits {
@@ -20,31 +44,37 @@ interface Waits {
 export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, input }: Specification): Waits {
   // An outbox or a retry job can deliver long after the input was committed.
   const hasStore = results !== undefined || proxy.length > 0 || (load !== undefined && input.length === 0)
-  const usual = Math.min(timeout, Math.max(timeout / 6, 2 * (learnt?.longestGap ?? 0)))
+  const usual = Math.min(timeout, Math.max(drainWait(timeout), gapFactor * (learnt?.longestGap ?? 0)))
   if (waits === "briefly")
     return {
-      drained: hasStore && output.length > 0 ? Math.max(usual, timeout / 2) : usual,
-      repeating: timeout / 3,
+      drained: hasStore && output.length > 0 ? Math.max(usual, lateOutputWait(timeout)) : usual,
+      repeating: repeatWait(timeout),
       stalled: timeout,
     }
-  // Many clients retry after 30 or 60 s, so a stall gets more than twice the timeout to resolve.
   return {
     drained: waits === "long" || hasStore ? timeout : usual,
-    repeating: timeout / 3,
-    stalled: 2.5 * timeout,
+    repeating: repeatWait(timeout),
+    stalled: stallWait(timeout),
   }
 }
 
 const latestOf = (all: readonly { readonly at: number }[]): number =>
   all.reduce((last, { at }) => Math.max(last, at), 0)
 
-/** When the last event came whose key was new. */
+/** The time of the last event with a key that no earlier event had. */
 function latestNew<T extends { readonly at: number }>(all: readonly T[], keyOf: (one: T) => string): number {
   const seen = new Set<string>()
-  return latestOf(all.filter((one) => seen.size < seen.add(keyOf(one)).size))
+  let latest = 0
+  for (const event of all) {
+    const key = keyOf(event)
+    if (seen.has(key)) continue
+    seen.add(key)
+    latest = Math.max(latest, event.at)
+  }
+  return latest
 }
 
-/** When the application last got further. Only what the inputs limit counts, so that no loop of retries keeps a run going. */
+/** When the application last made progress. Repeated outputs and commits do not count, or a retry loop would never end a run. */
 function progressIn({ events, spec, history, inputs }: Standing): number {
   if (!isFed(spec)) return latestOf([...events.calm, ...events.report.filter(({ what }) => what === "acknowledged")])
   const known = new Set(inputs.map(({ id }) => id))
@@ -78,7 +108,7 @@ function hasProducedEnough({ events }: Standing, quiet: number): boolean {
     return true
   const latest = [...new Map(events.report.map((one) => [one.id, one])).values()]
   return (
-    quiet > 3 &&
+    quiet > producerIdleSeconds &&
     livingIn(events).every(({ instance }) => {
       const own = latest.filter((one) => one.instance === instance)
       return own.length > 0 && own.every(({ what }) => what !== "sent")
@@ -98,8 +128,8 @@ function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
   const isPassed = inputs.every(run.isPassed)
   if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quiet > 1))) return "caught-up"
   const { drained } = waitsOf({ ...spec, waits: "briefly" })
-  const unlearnt = spec.waits === "briefly" ? drained : spec.timeout / 2
-  const wait = spec.learnt ? Math.min(drained, 2 + 2 * spec.learnt.longestGap) : unlearnt
+  const unlearnt = spec.waits === "briefly" ? drained : lateOutputWait(spec.timeout)
+  const wait = spec.learnt ? Math.min(drained, gapMarginSeconds + gapFactor * spec.learnt.longestGap) : unlearnt
   if (quiet > wait && (isPassed || (missing.length === 0 && !isBaseline))) return "drained"
   // Some applications never commit the inputs that they skip.
   return isBaseline && quiet > spec.timeout + silentSeconds && run.stored.length > 0 && inputs.every(run.deliveries)
@@ -120,10 +150,15 @@ function endingOfConsumer(run: Standing, quiet: number): Ending | undefined {
   if (events.fault.length === 0 && !(isBaseline ? spec.learnt?.baseline : spec.learnt))
     return endingWithoutFaults(run, quiet)
   const isQuiet = quiet > waitsOf(spec).drained
-  if (!isBaseline)
-    return isDone ? "caught-up" : isQuiet && missing.some(({ input }) => isPassed(input)) ? "drained" : undefined
+  if (!isBaseline) {
+    if (isDone) return "caught-up"
+    return isQuiet && missing.some(({ input }) => isPassed(input)) ? "drained" : undefined
+  }
   // A value that is right now can still become wrong, as long as inputs are under way.
-  if (inputs.every(isPassed)) return isDone ? "caught-up" : isQuiet ? "drained" : undefined
+  if (inputs.every(isPassed)) {
+    if (isDone) return "caught-up"
+    return isQuiet ? "drained" : undefined
+  }
   return isDone && isQuiet && inputs.every((input) => run.deliveries(input) > 0 || excused.has(input.id))
     ? "caught-up"
     : undefined
@@ -142,7 +177,7 @@ function endingByTime({ events, spec }: Standing, quiet: number): Ending | undef
     ({ fault, number }) => fault === "slow" && number > (events.calm[0]?.number ?? 0),
   ).length
   const { repeating, stalled } = waitsOf(spec)
-  if (attempts > 3 * slow && quiet > Math.max(repeating, 3 * spec.slow)) return "repeating"
+  if (attempts > slowAttemptsMax * slow && quiet > Math.max(repeating, slowAttemptsMax * spec.slow)) return "repeating"
   return quiet > stalled + (slow > 0 ? spec.slow : 0) ? "stalled" : undefined
 }
 
@@ -182,7 +217,7 @@ export function mayAwaitTimeouts(run: Standing, now: number): boolean {
   return (
     events.fault.length > 0 &&
     events.calm.length > 0 &&
-    events.expiry.length < 3 &&
-    now - quietSince(run) > Math.max(silentSeconds, spec.timeout / 5, spec.slow + 1)
+    events.expiry.length < expiriesMax &&
+    now - quietSince(run) > Math.max(silentSeconds, memberExpiryWait(spec.timeout), spec.slow + 1)
   )
 }

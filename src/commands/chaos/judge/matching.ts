@@ -128,7 +128,7 @@ function rankOf(link: Link): readonly number[] {
 const disagree = (one: Link, other: Link): boolean =>
   [...one.ids].some(([output, ids]) => other.ids.get(output)?.some((id) => !ids.includes(id)))
 
-/** Matches the outputs of one sink. Links that were `learnt` come first, because after a loss a wrong link could look better. */
+/** Matches the outputs of one sink. Links from calibration come first, because after a loss a wrong link could look better. */
 export function matchesOf(
   outputs: readonly Output[],
   index: NameIndex,

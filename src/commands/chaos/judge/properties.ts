@@ -52,7 +52,8 @@ function nothingLost({ events, spec, sinksOf }: Standing): Judged {
 
 function atLeastOnce(run: Standing): Judged {
   const lost = lostIn(run)
-  const [{ input, sinks: lacking = [] } = {} as Partial<Gap>] = lost
+  const input = lost[0]?.input
+  const lacking = lost[0]?.sinks ?? []
   const has = [...(run.sinksOf.get(input?.id ?? "") ?? [])]
   const says =
     lacking.length === 0

@@ -32,7 +32,8 @@ export function inOrder({ events, inputs, stored }: Standing): Judged {
   const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
   const keyed = pairsIn(stored).flatMap(({ id, output }) => {
     const input = byId.get(id)
-    const key = input ? input.key : count("sent", id) === 1 && count("acknowledged", id) > 0 ? output.key : null
+    const wasSentOnce = !input && count("sent", id) === 1 && count("acknowledged", id) > 0
+    const key = wasSentOnce ? output.key : (input?.key ?? null)
     // The rows of a query have no order.
     return key === null || output.sink === sinks.results
       ? []
@@ -48,7 +49,7 @@ export function inOrder({ events, inputs, stored }: Standing): Judged {
   ]
 }
 
-/** Outputs that are the same, of which there may be `allowed`. */
+/** Equal outputs. More than `allowed` of them are duplicates. */
 interface Copies {
   readonly id: string | undefined
   readonly same: readonly [Pick<Appearance, "output">, ...Pick<Appearance, "output">[]]

@@ -46,7 +46,7 @@ export const regularSinks = (spec: Specification): readonly string[] =>
 export const isJudged = (spec: Specification, sink: string): boolean =>
   sink === sinks.reports || namedSinks(spec).includes(sink) || isDeadLetter(spec, sink)
 
-/** Beside a store, the log proves nothing: a kill can come between a write and its log line. */
+/** The log counts only if it is the only sink, because a kill can come between a write and its log line. */
 export const isEvidence = (spec: Specification, sink: string): boolean =>
   sink !== sinks.log || regularSinks(spec).length === 1
 

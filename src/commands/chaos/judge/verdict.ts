@@ -19,7 +19,7 @@ export interface Doubt extends Finding {
   readonly cause: "stopped" | "mishap" | "clash" | "start" | "ambiguous" | "empty" | "skipped" | "elsewhere" | "slow"
 }
 
-/** A run has passed if it has neither a breach nor a doubt. */
+/** A run has passed if it has no violation and is not undecided. */
 export interface Verdict {
   readonly checks: FaultRun["checks"]
   readonly breach?: Breach | undefined
@@ -56,7 +56,7 @@ function flawIn({ events, spec, matches }: Standing): Doubt | undefined {
   return undefined
 }
 
-/** A breach without any fault may be what the application is meant to do. */
+/** A violation without any fault may be what the application is meant to do. */
 function doubtWithoutFaults(run: Standing, { property, says, id }: Breach): Doubt | undefined {
   if (property === "at-least-once" && run.stored.length === 0) return shortcomingIn(run)
   if (property === "at-least-once" && run.spec.expect !== "each-output")
@@ -121,7 +121,7 @@ function doubtOf(run: Standing, breach: Breach): Doubt | undefined {
     : undefined
 }
 
-/** Why a run without a breach has not shown enough. */
+/** Why a run without a violation has not shown enough. */
 function shortcomingIn(run: Standing): Doubt | undefined {
   const { events, spec, matches, missing, difference } = run
   const [crash] = crashesIn(events)

@@ -11,12 +11,11 @@ const instanceAt = ({ start }: Events, { number }: Pick<Entry, "number">): strin
 
 function ofFaults({ events, spec }: Standing): readonly Entry[] {
   const ends = new Map(events.recovery.map(({ of, at }) => [of, at]))
-  const untilOf = ({ fault: { kind }, number }: RunEvent<"fault">): number | undefined =>
-    kind === "broker-down"
-      ? Number.POSITIVE_INFINITY
-      : kind === "kill" || kind === "stop"
-        ? undefined
-        : ends.get(number)
+  const untilOf = ({ fault: { kind }, number }: RunEvent<"fault">): number | undefined => {
+    if (kind === "broker-down") return Number.POSITIVE_INFINITY
+    if (kind === "kill" || kind === "stop") return undefined
+    return ends.get(number)
+  }
   return [
     ...events.fault.flatMap((one) =>
       one.says ? { ...entry("fault", one, one.says, ...one.lanes), until: untilOf(one) } : [],
@@ -61,7 +60,7 @@ function ofInput({ events, inputs }: Standing, id: string, isLoss: boolean): rea
     ...covering(events.fetch).map((one) =>
       entry("record", one, `${one.instance} fetches ${range(one)} of ${partition}`, laneOf(one.broker), one.instance),
     ),
-    ...covering(events.commit, Number(!isLoss)).map((one) =>
+    ...covering(events.commit, isLoss ? 0 : 1).map((one) =>
       entry(
         "record",
         one,

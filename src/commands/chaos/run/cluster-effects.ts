@@ -5,6 +5,9 @@ import { delayMs, downMs, type Effect, type Effects, type Strike } from "./effec
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import type { Stage } from "./stage.ts"
 
+/** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
+const unreplicatedMs = 250
+
 type Harm = "brief" | "stays down" | "loses data"
 
 const brokersOf = ({ cluster }: Stage): readonly number[] => cluster.brokers.map((_, index) => index + 1)
@@ -24,7 +27,7 @@ async function keep(
   await following
 }
 
-/** Kafka is built to survive one failure at a time. */
+/** Why no broker fault is possible now. Kafka is built to survive one failure at a time. */
 function unrestIn(stage: Stage): string | undefined {
   const { faults } = stage.cluster.status()
   if (stage.cluster.brokers.length === 1) return "it needs more --brokers"
@@ -93,7 +96,7 @@ function electAlone(strike: Strike): void {
   for (const restart of restarts) restart()
 }
 
-/** The faults of the cluster are timed rows of its own table. */
+/** The cluster faults. Each injects faults of the served cluster, and decides how long they last. */
 export const clusterEffects: Effects = {
   "expire-member": expiring("session", "the consumers' sessions expire", downMs),
   "expire-transaction": expiring("transaction", "the open transaction times out", 0),
@@ -112,7 +115,7 @@ export const clusterEffects: Effects = {
   ),
   // Other leaders go on, so that a commit can still cover a write that is about to be lost.
   "crash-broker": onBroker("crashes before its last writes are replicated, and restarts", (at) =>
-    keep(at, 250, [at.cluster.inject("holdLeader", at.broker)], () =>
+    keep(at, unreplicatedMs, [at.cluster.inject("holdLeader", at.broker)], () =>
       keep(at, downMs, [at.cluster.inject("crash", at.broker)]),
     ),
   ),

@@ -20,6 +20,15 @@ import type { Stage } from "./stage.ts"
 import { TopicReader } from "./topics.ts"
 import { Traffic } from "./traffic.ts"
 
+/** A service may open its port before it starts its consumers. */
+const consumerStartMs = 500
+/** The wait for the first fetches is bounded, because the application may never read some partitions. */
+const firstFetchSeconds = 10
+/** The final read needs a leader for each partition, and an election may still be under way. */
+const electionSeconds = 5
+/** Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts grows. */
+const recordsPerPauseSecond = 5000
+
 type Watcher = (standing: Standing, now: number) => void
 
 interface Parts {
@@ -77,10 +86,18 @@ async function untilReady(stage: Stage, { fleet, traffic: { fetched } }: Parts):
   if (setup.input.length > 0) await until(stage, () => fetches(setup.input).some(Boolean))
   else {
     await until(stage, () => fleet.living.some(({ isAtWork }) => isAtWork))
-    await clock.sleep(500)
-    await until(stage, () => fetched.size > 0 || !used(journal.events, "trigger").includes("FindCoordinator"), 10)
+    await clock.sleep(consumerStartMs)
+    await until(
+      stage,
+      () => fetched.size > 0 || !used(journal.events, "trigger").includes("FindCoordinator"),
+      firstFetchSeconds,
+    )
   }
-  await until(stage, () => fetches([...setup.input, ...used(journal.events, "commits")]).every(Boolean), 10)
+  await until(
+    stage,
+    () => fetches([...setup.input, ...used(journal.events, "commits")]).every(Boolean),
+    firstFetchSeconds,
+  )
 }
 
 async function supply(stage: Stage, parts: Parts): Promise<void> {
@@ -112,8 +129,7 @@ async function untilEnding(
     if (ending) return ending
     watch(standing, now)
     if (mayAwaitTimeouts(standing, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
-    // Judging takes time in proportion to the records, and the brokers share this thread.
-    judgeAt = journal.now + (input.length + output.length) / 5000
+    judgeAt = journal.now + (input.length + output.length) / recordsPerPauseSecond
   }
   return "stopped"
 }
@@ -124,7 +140,7 @@ async function finish(stage: Stage, { fleet, results, topics }: Parts, ending: E
   // A graceful shutdown gives the application a last chance to write what it holds.
   const stop = (): Promise<void> => fleet.close(ending === "drained" || (ending === "caught-up" && !isFed(setup)))
   await (results?.finish(stop) ?? stop())
-  if (!(await until(stage, () => partitionsInUse(stage).every(({ leader }) => leader), 5)))
+  if (!(await until(stage, () => partitionsInUse(stage).every(({ leader }) => leader), electionSeconds)))
     journal.add("mishap", {
       says: "a partition had no leader at the end of a run. Give its topic more replicas with --topic",
     })

@@ -32,8 +32,12 @@ export interface Act {
 export type Effect = (strike: Strike) => Act | string
 export type Effects = Readonly<Partial<Record<FaultKind, Effect>>>
 
+/** How long a delay or a pause lasts: long enough for other requests to overtake it. */
 export const delayMs = 1500
+/** How long a broker is down, or a group is left to rebalance, so that clients notice the change. */
 export const downMs = 1000
+/** The gap between an instance and its replacement, as under a supervisor. */
+const restartMs = 200
 
 const onInstance =
   (says: string, act: (strike: Strike, instance: Instance) => unknown): Effect =>
@@ -47,7 +51,7 @@ const onInstance =
 const restarting = (how: "kill" | "stop", says: string): Effect =>
   onInstance(says, async (strike, instance) => {
     await strike.fleet[how](instance)
-    if (instance.slot === 1) await strike.fleet.start(200)
+    if (instance.slot === 1) await strike.fleet.start(restartMs)
     await until(strike, () => !strike.fleet.isStarting)
   })
 

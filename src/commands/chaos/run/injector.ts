@@ -10,8 +10,10 @@ import type { Exchange } from "./proxy.ts"
 import type { Stage } from "./stage.ts"
 import type { TopicReader } from "./topics.ts"
 
-/** Longer than the usual intervals of heartbeats and automatic commits. */
+/** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */
 const triggerSeconds = 6
+/** While the application is starting or has no input, triggers are unlikely. A fault then waits this many times longer. */
+const idleSlowdown = 10
 
 /** These strike once the request has been handled. All others strike before. */
 const afterHandling: readonly FaultKind[] = ["lose-answer", "delay-answer", "kill", "dependency-lose-response"]
@@ -41,10 +43,14 @@ export class Injector {
     this.#plan = plan
     const { journal, setup } = stage
     const finished = new Set<string>()
-    journal.on("report", ({ what }) => what === "acknowledged" && !isFed(setup) && this.#reach("record"))
+    journal.on("report", ({ what }) => {
+      if (what === "acknowledged" && !isFed(setup)) this.#reach("record")
+    })
     journal.on("output", ({ sink, key, value }) => {
-      const isNew = finished.size < finished.add(`${key} ${value}`).size
-      if (isNew && isFed(setup) && isJudged(setup, sink)) this.#reach("record")
+      const record = `${key} ${value}`
+      if (finished.has(record)) return
+      finished.add(record)
+      if (isFed(setup) && isJudged(setup, sink)) this.#reach("record")
     })
   }
 
@@ -62,7 +68,8 @@ export class Injector {
   tick(seconds: number): void {
     const { journal, setup } = this.#stage
     const isIdle = this.#fleet.isStarting || (isFed(setup) && journal.events.input.length === 0)
-    if (journal.events.up.length > 0 || journal.events.exit.length > 0) this.#waited += isIdle ? seconds / 10 : seconds
+    if (journal.events.up.length > 0 || journal.events.exit.length > 0)
+      this.#waited += isIdle ? seconds / idleSlowdown : seconds
     const limit = triggerSeconds + (this.#next && isOfRecord(this.#next.kind) ? (setup.learnt?.longestGap ?? 0) : 0)
     if (this.#waited > limit || (this.#fleet.living.length === 0 && !this.#fleet.isStarting && this.#underWay === 0))
       this.#strike({})
@@ -111,7 +118,7 @@ export class Injector {
     throw new Error(`Quorate injected a failure for ${id}`)
   }
 
-  /** None while it is open whether the last one takes effect. */
+  /** The next fault. Undefined until it is known whether the previous one has taken effect. */
   get #next(): PlannedFault | undefined {
     return this.#stage.journal.isOver || this.#attempts > 0 ? undefined : this.#plan[this.#begun]
   }
@@ -138,7 +145,7 @@ export class Injector {
     })
   }
 
-  /** If a kill comes next, a slow step waits for it. Automatic commits are rarer than the usual slow record is long. */
+  /** If a kill comes next, a slow step waits for it. Otherwise the step could end before the next automatic commit. */
   async #slowness(): Promise<void> {
     const next = this.#next
     await this.#stage.clock.sleep(1000 * this.#stage.setup.slow)
@@ -205,7 +212,10 @@ export class Injector {
       this.#attempts += 1
       const cause = await attempt()
       this.#attempts -= 1
-      if (cause !== undefined) return void journal.add("skip", { fault, cause })
+      if (cause !== undefined) {
+        journal.add("skip", { fault, cause })
+        return
+      }
     }
     const of = journal.add("fault", { fault, says, lanes })
     await act?.()

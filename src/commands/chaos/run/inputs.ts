@@ -13,8 +13,10 @@ type Widths = (topic: string) => number
 
 /** Two records of one partition follow each other, so that a consumer gets several in one poll. */
 export const burst = 6
-/** For each topic, when every run needs the same inputs. */
+/** The number of inputs for each topic, when every run needs the same inputs. */
 const fixedCount = 60
+/** The property `order` compares records with the same key, so its inputs share a few keys. */
+const orderKeyCount = 3
 
 /** The topics take turns by bursts, and get the same keys, so that their records can be joined. */
 export function generatedAt(
@@ -23,11 +25,14 @@ export function generatedAt(
   position: number,
 ): PlacedRecord {
   const turn = Math.floor(position / burst)
-  const [topic = "", index] = [input[turn % input.length], burst * Math.floor(turn / input.length) + (position % burst)]
+  const topic = input[turn % input.length] ?? ""
+  const index = burst * Math.floor(turn / input.length) + (position % burst)
   const idIn = (name = ""): string => `${name.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${idsAfter + index + 1}`
   const id = idIn(topic)
   const pair = Math.floor(index / 2)
-  const [key, lane] = properties.includes("order") ? [`key-${pair % 3}`, pair % 3] : [idIn(input[0]), pair]
+  const repeatsKeys = properties.includes("order")
+  const lane = repeatsKeys ? pair % orderKeyCount : pair
+  const key = repeatsKeys ? `key-${lane}` : idIn(input[0])
   return { id, topic, key, partition: lane % widths(topic), value: JSON.stringify({ id, number: index + 1 }) }
 }
 
@@ -59,7 +64,10 @@ function interleaved(
 ): readonly PlacedRecord[] {
   if (interleaving === 0) return records
   let part = 0
-  const parts = records.map(({ topic }, at) => (keepsTopics && topic !== records[at - 1]?.topic ? ++part : part))
+  const parts = records.map(({ topic }, at) => {
+    if (keepsTopics && topic !== records[at - 1]?.topic) part += 1
+    return part
+  })
   const laneOf = ({ partition, topic }: PlacedRecord): number =>
     (partition * input.length + input.indexOf(topic)) * (interleaving % 2 ? -1 : 1)
   return records

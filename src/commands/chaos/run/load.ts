@@ -10,6 +10,9 @@ import { partitionsOf } from "./partitions.ts"
 import type { Stage } from "./stage.ts"
 import { bytesOf } from "./topics.ts"
 
+/** Faults hold the command's requests back, so it then gets this multiple of its time limit. */
+const faultSlowdown = 10
+
 /** The records of all topics, in the order of the requests that wrote them. */
 function capture(cluster: ServedCluster): () => readonly GivenRecord[] {
   const records: GivenRecord[] = []
@@ -33,7 +36,9 @@ function capture(cluster: ServedCluster): () => readonly GivenRecord[] {
     }
     return records
   }
-  cluster.watch(({ api }, moment) => api === "Produce" && moment === "done" && records.length <= inputsMax && read())
+  cluster.watch(({ api }, moment) => {
+    if (api === "Produce" && moment === "done" && records.length <= inputsMax) read()
+  })
   return read
 }
 
@@ -50,10 +55,9 @@ export async function runLoad(stage: Stage, pace: Pace, command: string): Promis
   defer(own.stop)
   const captured = capture(own)
   const places = { brokers: own.brokers, port: await openHttpFront(stage, pace) }
-  // Faults hold its requests back, so only a run without them has a time limit.
   const error = await runShell(stage, "--load", command, {
     places,
-    ...(journal.events.calm.length === 0 && { seconds: 10 * setup.startTimeout }),
+    ...(journal.events.calm.length === 0 && { seconds: faultSlowdown * setup.startTimeout }),
   })
   if (journal.isOver || setup.shouldStop?.()) return true
   const hasSentRequests = journal.events.input.length > 0

@@ -1,7 +1,7 @@
 import type { CaughtRequest, RunningTimeout, ServedCluster } from "../../../serve/index.ts"
 import type { Instance } from "../instances/fleet.ts"
 
-/** Who must be heard of before a timeout expires: members, or a transactional id. */
+/** The member ids, or the transactional id, that a timeout is waiting for. */
 const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds
 
 /** Knows the instance behind each member id and transactional id, so that nobody has to wait for their timeouts. */

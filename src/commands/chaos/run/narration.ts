@@ -12,9 +12,10 @@ export function narrate(journal: Journal, log: RunLog): void {
       const line = says(event)
       if (line) log.write("quorate", line)
     })
-  tell("input", ({ id, topic, place, says }) =>
-    place ? `input ${id} is at offset ${place.offset} of ${place.partition}` : topic ? undefined : says,
-  )
+  tell("input", ({ id, topic, place, says }) => {
+    if (place) return `input ${id} is at offset ${place.offset} of ${place.partition}`
+    return topic ? undefined : says
+  })
   tell("commit", ({ to, partition }) => `offset ${to} of ${partition} is committed`)
   tell("fault", ({ says, fault }) => `fault: ${says ?? fault.kind}`)
   tell("end", ({ ending }) => `the run is over (${ending}), and its instances are stopped`)

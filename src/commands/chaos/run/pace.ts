@@ -4,7 +4,12 @@ import type { Injector } from "./injector.ts"
 import { burst } from "./inputs.ts"
 import type { Stage } from "./stage.ts"
 
+/** The pause between bursts of inputs, so that they reach the application in separate polls. */
 const burstMs = 200
+/** A large input gets larger bursts, so that the pauses do not make its run longer. */
+const burstsMax = 20
+/** A fault that still waits for its trigger gets single inputs at this interval, so that some remain for later faults. */
+const extraInputSeconds = 0.3
 /** The rest of a fixed input comes after the last fault, and shows that the application goes on. */
 const shareOfFaults = 0.85
 
@@ -22,7 +27,7 @@ export class Pace {
   /** Waits until it is the turn of one of `total` inputs. Each fault gets a share, and more if it waits for work. */
   async turnOf(index: number, total: number): Promise<void> {
     const { clock, journal } = this.#stage
-    if (index > 0 && index % Math.max(burst, Math.ceil(total / 20)) === 0) await clock.sleep(burstMs)
+    if (index > 0 && index % Math.max(burst, Math.ceil(total / burstsMax)) === 0) await clock.sleep(burstMs)
     const since = journal.now
     await until(
       this.#stage,
@@ -30,7 +35,7 @@ export class Pace {
         journal.events.calm.length > 0 ||
         journal.isOver ||
         index < Math.max(1, Math.floor(shareOfFaults * total * this.#injector.shareBegun)) ||
-        (index < total - 1 && this.#injector.awaitsWork && journal.now > since + 0.3),
+        (index < total - 1 && this.#injector.awaitsWork && journal.now > since + extraInputSeconds),
     )
   }
 
@@ -38,7 +43,7 @@ export class Pace {
   async hasTurn(index: number): Promise<boolean> {
     const { clock, journal, setup } = this.#stage
     const round = burst * setup.input.length
-    if (index === (this.#calmAt ?? Number.NaN) + round) return false
+    if (this.#calmAt !== undefined && index === this.#calmAt + round) return false
     if (index === 0 || index % burst > 0) return true
     await clock.sleep(burstMs)
     const isCalm = (): boolean => journal.events.calm.length > 0

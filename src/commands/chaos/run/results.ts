@@ -5,6 +5,8 @@ import { mentions } from "../options/placeholders.ts"
 import type { Stage } from "./stage.ts"
 
 const rowsMax = 100_000
+/** The pause between queries in seconds. It grows with the duration of a query, so that polling does not starve the application. */
+const pollPause = { first: 0.3, min: 0.5, max: 3, perQuerySecond: 6 }
 
 /** Turns the rows that `--results` prints into outputs. Rows that were there before the first input do not count. */
 export class Results {
@@ -41,10 +43,13 @@ export class Results {
 
   async #poll(): Promise<void> {
     const { journal, setup } = this.#stage
-    for (let pause = 0.3; !(await until(this.#stage, () => journal.isOver, pause)) && !setup.shouldStop?.(); ) {
+    let pause = pollPause.first
+    while (true) {
+      const isOver = await until(this.#stage, () => journal.isOver, pause)
+      if (isOver || setup.shouldStop?.()) return
       const start = journal.now
       await this.#read()
-      pause = Math.min(3, Math.max(0.5, 6 * (journal.now - start)))
+      pause = Math.min(pollPause.max, Math.max(pollPause.min, pollPause.perQuerySecond * (journal.now - start)))
     }
   }
 

@@ -13,6 +13,13 @@ import { evidenceOf } from "../report/evidence.ts"
 import type { Played } from "../run/play.ts"
 import type { RunSetup } from "../run/stage.ts"
 
+/** Runs mostly wait, so two always fit. The brokers of all runs share one thread, so there is a cap. */
+const parallelRuns = { min: 2, max: 8 }
+/** How many seconds of instance starts one core is given at a time, so that costly starts get fewer runs. */
+const startSecondsPerCore = 8
+/** The timeout is at least this multiple of the longest output gap, so that a slow application does not look stalled. */
+const gapsPerTimeout = 4
+
 type Calibration = CalibrationOf<RunSetup, Played>
 
 /** The processor time that the whole machine has used. Node cannot tell that of a child's children. */
@@ -71,7 +78,10 @@ function sharesState({ beforeRun, results, proxy, env, parallel }: RunSetup): bo
 }
 
 const lanesFor = (startCost: number): number =>
-  Math.min(8, Math.max(2, Math.round((8 * availableParallelism()) / startCost)))
+  Math.min(
+    parallelRuns.max,
+    Math.max(parallelRuns.min, Math.round((startSecondsPerCore * availableParallelism()) / startCost)),
+  )
 
 /** More runs without faults: two side by side, or one alone. A baseline needs two in any case. */
 async function furtherRuns(setup: RunSetup, player: Player<RunSetup, Played>): Promise<readonly Played[]> {
@@ -85,7 +95,10 @@ async function furtherRuns(setup: RunSetup, player: Player<RunSetup, Played>): P
   await player.playAll(
     setup,
     () => jobs.shift(),
-    (played) => runs.push(played) > 0 && !hasPassed(played),
+    (played) => {
+      runs.push(played)
+      return !hasPassed(played)
+    },
   )
   return runs
 }
@@ -118,7 +131,8 @@ async function separated(
 ): Promise<Calibration> {
   const runs = await furtherRuns(setup, player)
   const { doubt, breach } = runs.at(-1) ?? {}
-  const notes = setup.idsAfter ? [freshNote] : note ? [note] : []
+  const shownNote = setup.idsAfter ? freshNote : note
+  const notes = shownNote ? [shownNote] : []
   // Another run can make an instance exit, or repeat its work. It cannot make Kafka lose an acknowledged record.
   if (!(doubt ?? breach) || breach?.property === "nothing-lost") return { setup, runs: [first, ...runs], notes }
   const hasClashed = runs.some(({ standing }) => standing.events.exit.some(({ clash }) => clash))
@@ -151,7 +165,13 @@ export async function calibrate(
   const parallel = isShared || isOneRun ? 1 : (setup.parallel ?? lanesFor(startCost))
   if (!hasPassed(first))
     return { setup: { ...setup, parallel: setup.parallel === undefined ? 1 : parallel }, runs: [first], notes: [] }
-  const adapted = { ...setup, learnt, parallel, startCost, timeout: Math.max(setup.timeout, 4 * learnt.longestGap) }
+  const adapted = {
+    ...setup,
+    learnt,
+    parallel,
+    startCost,
+    timeout: Math.max(setup.timeout, gapsPerTimeout * learnt.longestGap),
+  }
   const calibration = await separated(adapted, first, player, isShared ? sharedNote : undefined)
   return setup.expect === "baseline" && calibration.runs.every(hasPassed) && !setup.shouldStop?.()
     ? withBaseline(calibration)

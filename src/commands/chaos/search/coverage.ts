@@ -37,11 +37,9 @@ export function sureFault(kind: FaultKind, { triggers }: Habits, count: number):
   // The cleaner needs several records with one key.
   if (kind === "compact") return { kind, at: "record", count: 12 + count }
   if (kind === "expire-transaction") return { kind, at: "EndTxn", count: 1 }
-  return {
-    kind,
-    at: isOfRecord(kind) ? "record" : isOfRequest(kind) ? among("Produce", "Fetch") : among("Produce", "dependency"),
-    count,
-  }
+  if (isOfRecord(kind)) return { kind, at: "record", count }
+  if (isOfRequest(kind)) return { kind, at: among("Produce", "Fetch"), count }
+  return { kind, at: among("Produce", "dependency"), count }
 }
 
 /** Faults that go well together. A restart would hide what an earlier fault did, so it comes first. */

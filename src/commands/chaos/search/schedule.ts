@@ -7,10 +7,14 @@ import type { FaultKind, FaultPlan } from "../types.ts"
 import { coveringPlans, type Habits, obstacleTo, recoveryPlans, sureFault } from "./coverage.ts"
 
 const usualRuns = 40
+/** A given plan runs several times, because its failure may depend on timing. */
 const replays = 8
+/** The default time limit in seconds. It grows with the start time, because each run starts the application again. */
+const timeLimit = { min: 60, max: 300, perStartSecond: 40 }
 
 /** After so many seconds, a default check begins no more random runs. */
-export const usualSeconds = (startSeconds: number): number => Math.min(300, Math.max(60, 40 * startSeconds))
+export const usualSeconds = (startSeconds: number): number =>
+  Math.min(timeLimit.max, Math.max(timeLimit.min, timeLimit.perStartSecond * startSeconds))
 
 /** Decides which plans a check runs: each applicable fault once, then random ones, and then again those that did not take effect. */
 export class Schedule {
@@ -40,7 +44,10 @@ export class Schedule {
     this.#random = plan
       ? fc.constant(plan)
       : fc.noBias(faultPlans({ faults: this.applicable, requests: habits.triggers }))
-    this.#runs = covering.length === 0 ? 0 : (runs ?? (plan ? replays : budget ? Number.POSITIVE_INFINITY : usualRuns))
+    if (covering.length === 0) this.#runs = 0
+    else if (runs !== undefined) this.#runs = runs
+    else if (plan) this.#runs = replays
+    else this.#runs = budget ? Number.POSITIVE_INFINITY : usualRuns
     this.#seconds = budget ?? (runs ? Number.POSITIVE_INFINITY : usualSeconds(startSeconds))
   }
 
@@ -104,12 +111,11 @@ export class Schedule {
   }
 
   #withoutKnown(plan: FaultPlan): FaultPlan {
-    return this.#known.reduce(
-      (rest, known) =>
-        known.every(({ kind }) => rest.some((one) => one.kind === kind))
-          ? rest.filter(({ kind }) => kind !== known.at(-1)?.kind)
-          : rest,
-      plan,
-    )
+    let rest = plan
+    for (const known of this.#known) {
+      const hasAllFaults = known.every(({ kind }) => rest.some((one) => one.kind === kind))
+      if (hasAllFaults) rest = rest.filter(({ kind }) => kind !== known.at(-1)?.kind)
+    }
+    return rest
   }
 }

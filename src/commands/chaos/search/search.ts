@@ -14,6 +14,8 @@ import { Schedule, usualSeconds } from "./schedule.ts"
 
 /** How often the baseline may learn of one more field that varies. */
 const relearningsMax = 2
+/** Shrinking may give up on a stalled run early, because the reruns confirm its result with the whole timeout. */
+const shrinkTimeout = (seconds: number): number => seconds / 3
 
 /** The search for lost, repeated and stuck records. */
 export class KafkaSearch extends Search<RunSetup, Played> {
@@ -46,7 +48,7 @@ export class KafkaSearch extends Search<RunSetup, Played> {
       found,
       seconds: usualSeconds(startCost) / 2,
       changes: {
-        shrink: { waits: "briefly", timeout: mustRepeat ? timeout / 3 : timeout },
+        shrink: { waits: "briefly", timeout: mustRepeat ? shrinkTimeout(timeout) : timeout },
         rerun: { waits: "briefly" },
         control: { inputsMin: found.standing.inputs.length },
       },
@@ -66,7 +68,8 @@ export class KafkaSearch extends Search<RunSetup, Played> {
   protected override takeControl(control: Played, doubt: string, found: Failed<Played>): void {
     const { runs } = this.calibration
     const { difference } = control.standing
-    if (difference && !difference.isLoss && this.#relearnings++ < relearningsMax) {
+    if (difference && !difference.isLoss && this.#relearnings < relearningsMax) {
+      this.#relearnings += 1
       this.calibration = withBaseline({
         ...this.calibration,
         runs: [...runs, { ...control, doubt: undefined, breach: undefined }],

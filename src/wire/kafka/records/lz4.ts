@@ -21,8 +21,13 @@ export function writeLz4(bytes: Buffer): Buffer {
 
 /** A length of 15 in a token goes on in the next bytes, up to the first that is not 255. */
 function readLength(from: ByteReader, start: number): number {
+  if (start < 15) return start
   let length = start
-  for (let byte = start === 15 ? 255 : 0; byte === 255; length += byte) byte = from.littleEndian(1)
+  let byte: number
+  do {
+    byte = from.littleEndian(1)
+    length += byte
+  } while (byte === 255)
   return length
 }
 

@@ -124,11 +124,14 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
   let maxTimestamp = -1
   let isInOrder = true
   for (let batchIndex = 0; batchIndex < count; batchIndex += 1) {
-    const end = from.zigzag() + from.skip(1)
+    const length = from.zigzag()
+    const end = from.position + length
+    from.skip(1) // attributes
     const delta = from.zigzag()
     const time = claimsAppendTime ? baseTime : baseTime + delta
     if (from.zigzag() !== batchIndex) isInOrder = false
-    const fault = skipsNull(from) && needsKeys ? lacksKey : isWrong(time) && hasWrongTime
+    const hasNullKey = skipsNull(from)
+    const fault = hasNullKey && needsKeys ? lacksKey : isWrong(time) && hasWrongTime
     if (fault && recordErrors.length < recordErrorsMax) recordErrors.push({ batchIndex, batchIndexErrorMessage: fault })
     maxTimestamp = Math.max(maxTimestamp, time)
     skipValueAndHeaders(from)
@@ -181,7 +184,9 @@ export function withTime(bytes: Buffer, maxTimestamp: number, type: Batch["times
 
 /** Writes the place in a log into a batch. The checksum does not cover it. */
 export function placeBatch(bytes: Buffer, offset: number, leaderEpoch: number): Buffer {
-  bytes.writeUIntBE(offset, bytes.writeUInt16BE(0), 6)
+  // The offset has 8 bytes, and Node writes at most 6 from a number.
+  bytes.writeUInt16BE(0)
+  bytes.writeUIntBE(offset, 2, 6)
   bytes.writeInt32BE(leaderEpoch, at.leaderEpoch)
   return bytes
 }

@@ -7,6 +7,9 @@ import { type Api, namedVersions } from "../../kafka/messages.ts"
 import type { History, Outcome } from "../history.ts"
 import type { Call } from "./calls/call.ts"
 
+/** A connection is replaced after this share of its login's lifetime, well before the broker would close it. */
+const loginAgeMax = 0.5
+
 /** What a client knows after a call. */
 export type Result<Observed> = Outcome<Omit<Observed, "errorCode">>
 
@@ -42,7 +45,7 @@ export class KafkaClient {
     return Array.from({ length: count }, () => `${this.#process}.${++this.#values}`)
   }
 
-  /** Sends a request, and writes it and its answer into the history. */
+  /** Sends a request, and writes it and its response into the history. */
   record<A extends Api, Observed>(server: number, call: Call<A, Observed>): Promise<Result<Observed>> {
     return this.recordWork(call.f, { server, ...call.seen }, () => this.send(server, call))
   }
@@ -87,7 +90,7 @@ export class KafkaClient {
   async #connect(server: number): Promise<Connection | undefined> {
     const known = this.#connections.get(server)
     while (known?.isOpen && known.throttleTime > 0) await sleep(Math.min(50, known.throttleTime))
-    if (known?.isOpen && known.loginAge < 0.5) return known
+    if (known?.isOpen && known.loginAge < loginAgeMax) return known
     known?.retire()
     const connection = this.#isClosed ? undefined : await this.#cluster.connect(server)
     if (connection !== undefined) this.#connections.set(server, connection)

@@ -7,7 +7,7 @@ export class ProducerEpoch {
   readonly instance: Instance
   readonly #sequences = new Map<Partition, number>()
 
-  /** Takes the id and the epoch from an answer to InitProducerId, or with KIP-890 to EndTxn. */
+  /** Takes the id and the epoch from a response to InitProducerId, or with KIP-890 to EndTxn. */
   constructor(transactionalId: string, { id, epoch } = { id: "-1", epoch: -1 }) {
     this.instance = { transactionalId, producerId: BigInt(id), producerEpoch: epoch }
   }

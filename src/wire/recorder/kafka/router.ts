@@ -26,7 +26,7 @@ export class Router {
     return this.#brokers[this.#turn % this.#brokers.length] ?? -1
   }
 
-  /** Takes note of the leaders in an answer to `metadata`. An old broker cannot undo what a newer one said. */
+  /** Takes note of the leaders in a response to `metadata`. An old broker cannot undo what a newer one said. */
   learn(answer: Result<Leaders>): void {
     for (const { name, partitions } of answer.type === "ok" ? answer.topics : [])
       for (const { partition, leader, epoch } of partitions) {

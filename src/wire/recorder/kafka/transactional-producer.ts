@@ -9,6 +9,9 @@ import { addGroup, addPartition, endTransaction, initProducer, sendOffset } from
 import { ProducerEpoch } from "./producer-epoch.ts"
 import type { Router } from "./router.ts"
 
+/** For CONCURRENT_TRANSACTIONS, which lasts only until the previous transaction has its markers. */
+const retries = { count: 20, backoffMs: 50 }
+
 /**
  * A producer with a transactional id. Each method returns whether it succeeded.
  *
@@ -100,14 +103,14 @@ export class TransactionalProducer {
 
   /** The coordinator refuses requests while it ends the transaction before. Such a request did nothing, so it is sent again. */
   async #try<Observed>(send: () => Promise<Outcome<Observed>>): Promise<Outcome<Observed>> {
-    for (let left = 20; ; left -= 1) {
+    for (let left = retries.count; ; left -= 1) {
       const answer = await send()
       if (answer.type === "ok") return answer
       if (answer.error !== "CONCURRENT_TRANSACTIONS" || left === 0) {
         this.#isReady = false
         return answer
       }
-      await sleep(50)
+      await sleep(retries.backoffMs)
     }
   }
 }

@@ -2,6 +2,11 @@ import { cached } from "../../../../support/collections.ts"
 import type { LockOptions } from "../types.ts"
 import type { Limits, LockEvent, LockEvents } from "./events.ts"
 
+/** A former leader may finish its turn, and may notice its loss only between two reports. */
+const defaultOverlap = { turns: 2, gaps: 3 }
+/** An application that seldom reports needs longer to show that it has a leader. */
+const defaultTimeout = { seconds: 30, gaps: 4 }
+
 /**
  * The time from one claim of an instance to its next. To get a lock back, an instance must create a node. So it has
  * believed that it leads throughout the reports of one term, however quickly the lock changes hands.
@@ -35,8 +40,10 @@ export function workIn(events: LockEvents): readonly Work[] {
       const term = cached(terms, instance, (): Term => ({ instance }))
       if (!("isOwned" in event)) return { ...event, term }
       if (event.isOwned) terms.set(instance, { instance, session: event.session })
-      else if (event.session === term.session && !isReleased(term, at))
-        [term.releasedAt, term.deletedBy] = [at, event.deletedBy]
+      else if (event.session === term.session && !isReleased(term, at)) {
+        term.releasedAt = at
+        term.deletedBy = event.deletedBy
+      }
       return []
     })
 }
@@ -51,6 +58,7 @@ export function limitsIn(events: LockEvents, given: Pick<LockOptions, "overlap" 
   const session = longest(events.session.map(({ timeout }) => timeout))
   const gap = longest(work.map(({ at }, index) => at - (work[index - 1]?.at ?? at)))
   const turn = longest(work.map(({ at, term }) => (term.releasedAt ?? at) - at))
-  const { overlap = Math.max(session, 2 * turn, 3 * gap), timeout = Math.max(30, 4 * gap) } = given
+  const overlap = given.overlap ?? Math.max(session, defaultOverlap.turns * turn, defaultOverlap.gaps * gap)
+  const timeout = given.timeout ?? Math.max(defaultTimeout.seconds, defaultTimeout.gaps * gap)
   return { session, gap, turn, overlap, timeout }
 }

@@ -6,6 +6,9 @@ import { checkableIn, isReal, lullOf, mayBeUnaware, type Overlap, overlapsIn } f
 import { isReleased, longest, workIn } from "./terms.ts"
 import { checkTokens } from "./tokens.ts"
 
+/** If the servers have lagged for longer, the machine may be the reason why no instance leads. */
+const toleratedLag = (timeout: number): number => timeout / 3
+
 interface Finding extends Pick<Outcome, "doubt"> {
   readonly breach?: { readonly property: LockProperty; readonly says: string; readonly mustRepeat: boolean } | undefined
 }
@@ -70,7 +73,7 @@ function ofSilence(
   if (now - Math.max(since.at, report.at(-1)?.at ?? 0) <= timeout) return undefined
   const says = `no instance leads for ${secondsText(timeout)}`
   const lagged = lag.filter(({ at }) => at > now - timeout).reduce((sum, { seconds }) => sum + seconds, 0)
-  if (lagged > timeout / 3)
+  if (lagged > toleratedLag(timeout))
     return {
       doubt: {
         cause: "slow",

@@ -14,6 +14,14 @@ import type { LockStage } from "./stage.ts"
 const reportsMin = 5
 /** If timers are later than this, so are responses, and clients begin to time out. */
 const lagSeconds = 0.5
+/** Judging takes time in proportion to the events, and the servers share this thread. So the pause between verdicts grows. */
+const eventsPerPauseSecond = 10_000
+/** Instance 1 may not lead while it is alone, so its head start has a limit. */
+const headStartSeconds = (session: number): number => Math.min(10, 2 * session)
+/** How long to watch a run without faults: longer than a short session timeout, but bounded to keep the check quick. */
+const calibrationSeconds = (session: number): number => Math.min(6, 1.5 * session)
+/** The shortest time to watch before and after each fault, so that the instances can settle into their roles. */
+const settleSeconds = (session: number): number => session / 4
 
 /** Runs the application under a plan, and records what happens in the journal. */
 export class Conductor {
@@ -47,14 +55,16 @@ export class Conductor {
   async run(): Promise<void> {
     const { setup, ensemble, journal, clock, fail } = this.#stage
     const unwatch = ensemble.watch((request, moment) => this.#see(request, moment))
-    journal.on("node", ({ instance, isOwned }) => isOwned && this.#haveLed.delete(instance))
+    journal.on("node", ({ instance, isOwned }) => {
+      if (isOwned) this.#haveLed.delete(instance)
+    })
     const end = (): void => {
       this.#isOver = true
     }
     this.#followPlan().then(end, fail)
     while (!setup.shouldStop?.()) {
-      // Judging takes time in proportion to the events, and the servers share this thread.
-      const due = journal.now + 2 * tickSeconds + (journal.events.report.length + journal.events.node.length) / 10_000
+      const eventCount = journal.events.report.length + journal.events.node.length
+      const due = journal.now + 2 * tickSeconds + eventCount / eventsPerPauseSecond
       await clock.sleep(1000 * (due - journal.now))
       if (journal.now - due > lagSeconds) journal.add("lag", { seconds: journal.now - due })
       this.#sessions.read()
@@ -89,7 +99,7 @@ export class Conductor {
     const { setup, journal, limits } = this.#stage
     const { report, fault } = journal.events
     await this.#contenders.join(1)
-    await until(this.#stage, () => report.length + fault.length > 0, Math.min(10, 2 * limits().session))
+    await until(this.#stage, () => report.length + fault.length > 0, headStartSeconds(limits().session))
     await Promise.all(Array.from({ length: setup.instances - 1 }, (_, index) => this.#contenders.join(index + 2)))
   }
 
@@ -101,7 +111,9 @@ export class Conductor {
     const since = journal.now
     const before = report.length
     const afterFault = 2 * gap + (this.#contenders.living.length - 1) * turn
-    const seconds = this.#hasFaults ? session / 4 + (fault.length > 0 ? afterFault : 0) : Math.min(6, 1.5 * session)
+    const seconds = this.#hasFaults
+      ? settleSeconds(session) + (fault.length > 0 ? afterFault : 0)
+      : calibrationSeconds(session)
     const hasWorked = (): boolean =>
       (report.at(-1)?.at ?? 0) > since + seconds && (this.#hasFaults || report.length >= before + reportsMin)
     journal.add("calm", {})
@@ -138,9 +150,12 @@ export class Conductor {
       })
       this.#sessions.read()
     }
-    if (next?.at?.api !== api || next.at.from !== sender.slot || next.at.hasLed === !hasLed) return
+    if (next?.at?.api !== api || next.at.from !== sender.slot) return
+    if (next.at.hasLed !== undefined && next.at.hasLed !== hasLed) return
     const isBefore = next.kind.endsWith("-request") || next.kind === "remove-instance"
-    if (moment === (isBefore ? "received" : "done") && ++this.#matches === next.at.count) this.#inject(sender, request)
+    if (moment !== (isBefore ? "received" : "done")) return
+    this.#matches += 1
+    if (this.#matches === next.at.count) this.#inject(sender, request)
   }
 
   #inject(sender: Supervised | undefined, request?: ZooKeeperRequest): void {

@@ -98,7 +98,8 @@ export class Contenders extends Supervisor<Supervised> {
       host,
       ({ quorate, token }, line) => {
         // Further reports would crowd all other lines out of an excerpt.
-        log[journal.events.report.length === 0 ? "print" : "write"](name, line)
+        if (journal.events.report.length === 0) log.print(name, line)
+        else log.write(name, line)
         if (quorate === "leading") this.#report(name, token)
         else this.#refuse(`expected a report such as {"quorate":"leading","token":7}, found ${line}`)
       },

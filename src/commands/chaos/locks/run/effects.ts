@@ -19,8 +19,8 @@ interface Strike extends LockStage {
 /** A string says why the fault is not possible now. */
 type Effect = (strike: Strike) => Required<Omit<Act, "attempt">> | string
 
-/** In session timeouts. Clients give up a silent connection after two thirds of one. */
-const spans = { delay: 0.25, short: 0.6, long: 2.2 }
+/** Fault durations in session timeouts. Clients give up a silent connection after two thirds of one, and above 1 a session expires. */
+const spans = { delay: 0.25, short: 0.6, silence: 1.3, pause: 1.5, long: 2.2 }
 
 const msOf = ({ limits }: Strike, span: number): number => Math.round(1000 * span * limits().session)
 const wait = (strike: Strike, span: number): Promise<unknown> => strike.clock.sleep(msOf(strike, span))
@@ -56,7 +56,7 @@ async function untilSteppedDown(strike: Strike, name: string): Promise<void> {
   const { journal } = strike
   const { session, gap, overlap, timeout } = strike.limits()
   const lastAt = (): number => journal.events.report.findLast(({ instance }) => instance === name)?.at ?? 0
-  await wait(strike, 1.3)
+  await wait(strike, spans.silence)
   await until(
     strike,
     () => strike.sessions.of(name).length === 0 && journal.now - lastAt() > Math.max(session / 2, 2 * gap),
@@ -128,7 +128,7 @@ export const lockEffects: Readonly<Record<LockFaultKind, Effect>> = {
     ({ ensemble }, name) => ensemble.expireSession(name),
     unconnected,
   ),
-  pause: onInstance("NAME is paused", (strike) => strike.contenders.pause(strike.instance, msOf(strike, 1.5))),
+  pause: onInstance("NAME is paused", (strike) => strike.contenders.pause(strike.instance, msOf(strike, spans.pause))),
   kill: restarting("kill", "NAME is killed"),
   stop: restarting("stop", "NAME gets a stop signal"),
   "remove-instance": onInstance(

@@ -11,6 +11,11 @@ import type { LockSetup } from "../setup.ts"
 import type { LockReport } from "../types.ts"
 import { LockSearch } from "./search.ts"
 
+/** The sweep has many plans, so it needs several runs at once. Each run has its own processes, so there is a cap. */
+const parallelRuns = { min: 5, max: 24 }
+/** How many seconds of instance starts one core is given at a time, so that slow starts get fewer runs. */
+const startSecondsPerCore = 12
+
 /** A run takes several session timeouts, so longer ones are negotiated down to this. */
 const sessionSeconds = 6
 /** What the servers of all runs, which share one thread, can easily handle. */
@@ -19,8 +24,11 @@ const requestsPerSecond = 800
 /** Runs mostly wait. What limits their number is the processor time for starts and for requests. */
 function lanesFor({ events: { start, up, request }, seconds }: LockRun): number {
   const startSeconds = (up[0]?.at ?? 0) - (start[0]?.at ?? 0)
-  const lanes = Math.min((12 * availableParallelism()) / startSeconds, (requestsPerSecond * seconds) / request.length)
-  return Math.min(24, Math.max(5, Math.round(lanes) || 0))
+  const lanes = Math.min(
+    (startSecondsPerCore * availableParallelism()) / startSeconds,
+    (requestsPerSecond * seconds) / request.length,
+  )
+  return Math.min(parallelRuns.max, Math.max(parallelRuns.min, Math.round(lanes) || 0))
 }
 
 /** Runs the application without faults, to learn its session timeout, its pace and its requests. */

@@ -66,9 +66,14 @@ function refuse(file: string, line: number, says: string): never {
 const breaksIn = (text: string): number => text.split("\n").length - 1
 
 function* entriesIn(all: string, file: string): Iterable<Entry> {
-  const lineEnd = (from: number): number => (all.indexOf("\n", from) + 1 || all.length + 1) - 1
+  function lineEnd(from: number): number {
+    const newline = all.indexOf("\n", from)
+    return newline < 0 ? all.length : newline
+  }
   let previous: string | undefined
-  for (let [at, line] = [0, 1]; at < all.length; ) {
+  let at = 0
+  let line = 1
+  while (at < all.length) {
     let text = all.slice(at, lineEnd(at))
     const opening = text.trimStart().charAt(0)
     if (comment.test(text)) yield { kind: "comment", text, line }

@@ -9,7 +9,7 @@ export interface Call<A extends Api, Observed> extends CallOptions {
   readonly api: A
   readonly request: Requests[A]
   readonly read: (answer: Answers[A]) => Observed & { readonly errorCode: number }
-  /** For writes: the errors after which it may have happened nevertheless. A read that gets no answer has failed. */
+  /** For writes: the errors after which it may have happened nevertheless. A read that gets no response has failed. */
   readonly uncertain?: readonly string[]
 }
 
@@ -27,7 +27,7 @@ export const uncertain = [
   "DUPLICATE_SEQUENCE_NUMBER",
 ]
 
-/** With acks=all, a leader appends first, and may lose its office while it waits for the followers. So may a coordinator. */
+/** With acks=all, a leader appends first, and may lose leadership while it waits for the followers. So may a coordinator. */
 export const uncertainWithAll = [
   ...uncertain,
   "NOT_LEADER_OR_FOLLOWER",

@@ -1,14 +1,15 @@
 import { checkOptions } from "../support/validate.ts"
 import { controlsOf } from "./controls.ts"
+import type { HttpApi } from "./http.ts"
 import type { ServedCluster } from "./library.ts"
 import { Listeners } from "./listeners.ts"
 import { clusterSchema } from "./options.ts"
 import { addFirstTopics, planOf } from "./plan.ts"
 import { Ports } from "./ports.ts"
-import { clusterRoutes } from "./routes.ts"
 import { Server } from "./server.ts"
 import { startTimers } from "./timers.ts"
-import type { ClusterOptions } from "./types.ts"
+import type { ClusterOptions, RecordOptions } from "./types.ts"
+import { refuse } from "./usage.ts"
 
 /** A cluster, with the parts that only its own tests use. */
 export interface Started {
@@ -50,3 +51,23 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
     throw error
   }
 }
+
+/** What a cluster offers over HTTP. */
+const clusterRoutes = (cluster: Omit<ServedCluster, "httpUrl">): HttpApi => ({
+  served: cluster,
+  addresses: () => Object.values(cluster.listeners).flatMap(({ brokers }) => brokers),
+  routes: {
+    "GET /ca.pem": () => {
+      const ca = Object.values(cluster.listeners).find((one) => one.ca)?.ca
+      return ca ? [200, ca] : [404, { error: "this cluster has no generated certificate. Start it with --tls" }]
+    },
+    "GET /records?topic=NAME": ({ topic = "", isolation, encoding }) => [
+      200,
+      cluster.records(topic, { isolation, encoding } as RecordOptions),
+    ],
+    "GET /offsets?group=NAME": ({ group }) => [
+      200,
+      cluster.committedOffsets(group ?? refuse("expected /offsets?group=NAME")),
+    ],
+  },
+})

@@ -1,7 +1,8 @@
+import { cleanUpNow, runningLogs } from "../cleanup/logs.ts"
+import { topicNamed } from "../contents.ts"
 import type { Caught } from "../exchange.ts"
 import type { Ports } from "../ports.ts"
 import { refuse } from "../usage.ts"
-import { compact } from "./compact.ts"
 import { chosenError } from "./errors.ts"
 import { electUnclean, moveCoordinator, moveLeader } from "./leaders.ts"
 import { cut, heal, holdBack, holdLeader, isolateController, release } from "./network.ts"
@@ -65,4 +66,9 @@ function argumentIn(scene: Scene, placeholder: string | undefined, word: string,
     default:
       return word
   }
+}
+
+function compact({ server }: Scene, topic: string): undefined {
+  for (const log of runningLogs(server, topicNamed(server, topic))) cleanUpNow(log)
+  server.store.tidy()
 }

@@ -2,11 +2,10 @@ import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { OpenWrite } from "../../model/zookeeper/served/writes.ts"
 import { read } from "../../model/zookeeper/serving/reads.ts"
 import { rearm } from "../../model/zookeeper/serving/watches.ts"
-import type { ClientConnection, WatchName, Znode } from "../../model/zookeeper/state.ts"
+import type { ClientConnection, Path, Tree, WatchName, Znode } from "../../model/zookeeper/state.ts"
 import { Garbled } from "../../wire/garbled.ts"
 import type { Call } from "../../wire/zookeeper/server-requests.ts"
 import type { Response } from "../../wire/zookeeper/server-responses.ts"
-import { inHashOrder } from "./child-order.ts"
 import type { Connection } from "./connection.ts"
 import { fromWire, toWire } from "./zxids.ts"
 
@@ -142,4 +141,20 @@ function findWatches({ op, path, kind }: CallOf<"checkWatches" | "removeWatches"
   if (op === "removeWatches")
     for (const table of tables) known[table] = known[table]?.filter((one) => one !== path) ?? []
   return tables.length > 0 ? {} : { error: "NoWatcher" }
+}
+
+/** `String.hashCode`, spread as `HashMap` does. */
+function javaHash(text: string): number {
+  const hash = text.split("").reduce((sum, unit) => (Math.imul(sum, 31) + unit.charCodeAt(0)) | 0, 0)
+  return hash ^ (hash >>> 16)
+}
+
+/** ZooKeeper lists children in the order of a Java `HashSet`. A sorted list would hide the bug of a lock that forgets to sort. */
+function inHashOrder(names: readonly string[], parent: Path, { nodes }: Tree): readonly string[] {
+  const buckets = Math.max(8, 2 ** Math.ceil(Math.log2(names.length / 0.75)))
+  const created = (name: string): number => nodes[`${parent === "/" ? "" : parent}/${name}`]?.czxid ?? 0
+  return names
+    .map((name) => ({ name, bucket: javaHash(name) & (buckets - 1) }))
+    .sort((a, b) => a.bucket - b.bucket || created(a.name) - created(b.name))
+    .map(({ name }) => name)
 }

@@ -15,7 +15,6 @@ import {
   type SearchSetup,
 } from "./outcome.ts"
 import type { Player } from "./player.ts"
-import { Tally } from "./tally.ts"
 
 /** What the runs without faults have shown. */
 export interface Calibration<Setup, Run> {
@@ -204,5 +203,37 @@ export abstract class Search<Setup extends SearchSetup<Run>, Run extends Outcome
       seed: setup.seed ?? 1,
       seconds: this.#player.seconds,
     }
+  }
+}
+
+const zeros = <Name>(names: readonly Name[]): Map<Name, number> => new Map(names.map((name) => [name, 0]))
+const raise = <Name>(counts: Map<Name, number>, name: Name, by = 1): void => {
+  counts.set(name, (counts.get(name) ?? 0) + by)
+}
+
+/** The sums over the runs of a check. */
+class Tally<Run extends Outcome> {
+  runs = 0
+  runsWithoutFaults = 0
+  readonly checks: Map<PropertyOf<Run>, number>
+  readonly fired: Map<KindOf<Run>, number>
+  /** Why each kind was last skipped. */
+  readonly causes = new Map<KindOf<Run>, string>()
+
+  constructor(setup: SearchSetup<Run>) {
+    this.checks = zeros(setup.properties)
+    this.fired = zeros(setup.kinds)
+  }
+
+  get unfired(): readonly KindOf<Run>[] {
+    return [...this.fired.keys()].filter((kind) => this.fired.get(kind) === 0)
+  }
+
+  add({ checks, fired, skipped }: Run): void {
+    this.runs += 1
+    if (fired.length === 0) this.runsWithoutFaults += 1
+    for (const [property, count] of Object.entries(checks)) raise(this.checks, property, count)
+    for (const { kind } of fired) raise(this.fired, kind)
+    for (const { fault, cause } of skipped) this.causes.set(fault.kind, cause)
   }
 }

@@ -1,15 +1,18 @@
 import { startCluster } from "../../../serve/index.ts"
+import { counted } from "../../../support/text.ts"
+import type { RunLog } from "../core/log.ts"
 import type { Order, Outcome } from "../core/outcome.ts"
 import { type Scene, withScene } from "../core/scene.ts"
 import { prepare } from "../core/shell.ts"
 import { asStalled } from "../judge/ending.ts"
+import type { EventKind, RunEvent } from "../judge/events.ts"
+import { isFed } from "../judge/specification.ts"
 import type { Standing } from "../judge/standing.ts"
 import { type Verdict, verdictOf } from "../judge/verdict.ts"
 import type { FaultPlan } from "../types.ts"
 import { withoutCleaning } from "./compaction.ts"
 import { conduct } from "./conduct.ts"
 import { Journal } from "./journal.ts"
-import { narrate, stepOf } from "./narration.ts"
 import type { RunSetup, Stage } from "./stage.ts"
 
 /** A run that has ended, with its verdict. */
@@ -76,4 +79,29 @@ export function play(given: RunSetup, order: Order<Played>): Promise<Played> {
   return withScene({ setup, journal }, order, async (scene) =>
     playOn(await stageOf(scene, { ...setup, ...scene.setup }, journal), order),
   )
+}
+
+/** Writes the main events into the log file, between the application's own lines. */
+function narrate(journal: Journal, log: RunLog): void {
+  const tell = <Kind extends EventKind>(kind: Kind, says: (event: RunEvent<Kind>) => string | undefined): void =>
+    journal.on(kind, (event) => {
+      const line = says(event)
+      if (line) log.write("quorate", line)
+    })
+  tell("input", ({ id, topic, place, says }) => {
+    if (place) return `input ${id} is at offset ${place.offset} of ${place.partition}`
+    return topic ? undefined : says
+  })
+  tell("commit", ({ to, partition }) => `offset ${to} of ${partition} is committed`)
+  tell("fault", ({ says, fault }) => `fault: ${says ?? fault.kind}`)
+  tell("end", ({ ending }) => `the run is over (${ending}), and its instances are stopped`)
+}
+
+/** What a run is doing, for the progress line. */
+function stepOf({ events, spec, inputs, stored, missing: [gap] }: Standing): string {
+  if (events.up.length === 0) return `waiting up to ${spec.startTimeout} s for the application to connect`
+  if (isFed(spec) && inputs.length === 0) return "the application is starting"
+  if (events.fed.length > 0)
+    return `waiting for ${gap && spec.expect !== "baseline" ? gap.input.id : "the last outputs"}`
+  return `${counted(events.fault.length, "fault")}, ${counted(stored.length, "output")}`
 }

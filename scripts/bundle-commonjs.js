@@ -4,7 +4,6 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
-import { compressed } from "./compressed.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
 const dist = join(root, "dist")
@@ -18,21 +17,24 @@ writeFileSync(join(outdir, "package.json"), '{ "type": "commonjs" }\n')
 // Both entries share one bundle, and so one QuorateError. Each runs only the modules that it imports.
 const entries = Object.entries({ index: "./src/index.ts", serve: "./src/serve/index.ts" })
 for (const [name] of entries)
-  writeFileSync(join(outdir, `${name}.js`), `module.exports = require("./bundle.js").${name}()\n`)
+  writeFileSync(join(outdir, `${name}.js`), `module.exports = require("./library.js").${name}()\n`)
 
-// This dependency has no CommonJS build, so the bundle includes it, with its licence.
-const zstddec = import.meta.resolve("zstddec")
-const licence = readFileSync(new URL("../LICENSE", zstddec), "utf8")
+const { dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 
-const { outputFiles } = await build({
+// zstddec has no CommonJS build, so the bundle includes it, with its licence.
+const licence = readFileSync(new URL("../LICENSE", import.meta.resolve("zstddec")), "utf8")
+
+await build({
   stdin: {
     contents: entries.map(([name, path]) => `exports.${name} = () => require("${path}")`).join("\n"),
     resolveDir: root,
   },
-  write: false,
+  absWorkingDir: root,
+  outfile: join(outdir, "library.js"),
+  // Paths in the output are then the same, even if node_modules is a link.
+  preserveSymlinks: true,
   bundle: true,
-  packages: "external",
-  alias: { zstddec: fileURLToPath(zstddec) },
+  external: Object.keys(dependencies).filter((name) => name !== "zstddec"),
   platform: "node",
   format: "cjs",
   target: "node20",
@@ -40,14 +42,5 @@ const { outputFiles } = await build({
   define: { "import.meta.url": "bundleUrl" },
   banner: { js: '"use strict"; const bundleUrl = require("node:url").pathToFileURL(__filename).href;' },
   footer: { js: `/* Includes zstddec:\n\n${licence}*/` },
-  minify: true,
-  lineLimit: 500,
   logLevel: "warning",
 })
-writeFileSync(join(outdir, "bundle.js.br"), compressed(outputFiles[0].contents))
-
-// Unlike `node:vm`, `Function` gives the code the globals of Jest's sandbox.
-const loader = `const code = require("node:zlib").brotliDecompressSync(require("node:fs").readFileSync(__filename + ".br"))
-new Function("exports", "require", "__filename", code + "//# sourceURL=quorate/bundle.js")(exports, require, __filename)
-`
-writeFileSync(join(outdir, "bundle.js"), loader)

@@ -1,13 +1,13 @@
 // Builds the command and the library: `node scripts/bundle.js [FOLDER [MORE ENTRIES…]]`, to `dist` by default. Node would need
 // longer to load each of our modules by itself than most commands need for their work, and would do it again in each thread.
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
-import { dirname, join, resolve } from "node:path"
+import { readdirSync, rmSync } from "node:fs"
+import { basename, dirname, join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { build } from "esbuild"
-import { buildThreads } from "./bundle-threads.js"
+import { writeOutput } from "./write-output.js"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
-const [folder = "dist", ...more] = process.argv.slice(2).filter((word) => word !== "--small")
+const [folder = "dist", ...more] = process.argv.slice(2)
 const outdir = resolve(root, folder)
 
 /** Entries keep their paths, and the code that they share goes to `chunks`. */
@@ -15,24 +15,40 @@ const entries = [
   "src/index.ts",
   "src/serve/index.ts",
   "src/cli/worker.ts",
+  "src/cli/check-worker.ts",
+  "src/cli/judge-worker.ts",
   "src/cli/test-worker.ts",
   "src/cli/serve-worker.ts",
 ]
 
-/** Another command may be reading the file, as when shards start together. So it is replaced in one step, and only if it differs. */
-function write({ path, contents }) {
-  if (existsSync(path) && readFileSync(path).equals(contents)) return
-  const temporary = `${path}.${process.pid}`
-  mkdirSync(dirname(path), { recursive: true })
-  writeFileSync(temporary, contents, { mode: path.endsWith("bin.js") ? 0o755 : 0o644 })
-  renameSync(temporary, path)
+/** More would make the lines of a stack trace too long. */
+const foldersInName = 3
+
+/** Names a chunk after the source folders that have the most code in it, such as `model-kraft_model-broker`. */
+function nameChunk({ inputs, entryPoint = "shared" }) {
+  const bytes = new Map()
+  for (const [module, { bytesInOutput }] of Object.entries(inputs)) {
+    const folder = dirname(module).replace("src/", "").split("/", 2).join("-")
+    bytes.set(folder, (bytes.get(folder) ?? 0) + bytesInOutput)
+  }
+  if (bytes.size === 0) return basename(entryPoint, ".ts")
+  const largestFirst = [...bytes.keys()].sort((a, b) => bytes.get(b) - bytes.get(a))
+  return largestFirst.slice(0, foldersInName).join("_")
+}
+
+/** esbuild has only a hash for the name of a shared chunk, which tells the reader of a stack trace nothing. */
+function renameChunks({ outputFiles, metafile }) {
+  const outputs = new Map(Object.entries(metafile.outputs).map(([path, output]) => [basename(path), output]))
+  const rename = (text) =>
+    text.replaceAll(/chunk-(\w{8})\.js/g, (file, hash) => `${nameChunk(outputs.get(file))}-${hash}.js`)
+  return outputFiles.map(({ path, text }) => ({ path: rename(path), text: rename(text) }))
 }
 
 function removeOldCode(files) {
   for (const folder of ["chunks", "src/cli"])
     for (const name of readdirSync(join(outdir, folder))) {
       const old = join(outdir, folder, name)
-      if (/\.(c?js|br)$/.test(name) && !files.some(({ path }) => path === old)) rmSync(old, { force: true })
+      if (name.endsWith(".js") && !files.some(({ path }) => path === old)) rmSync(old, { force: true })
     }
 }
 
@@ -45,28 +61,23 @@ const options = {
   platform: "node",
   format: "esm",
   target: "node20",
-  // Only for the package. In a clone, a stack trace has the names of the source.
-  ...(process.argv.includes("--small") && { minify: true, lineLimit: 500 }),
   write: false,
   logLevel: "warning",
 }
 
-/** A thread starts sooner from CommonJS. */
-const loader = {
-  entryPoints: { "src/cli/load-thread": "src/cli/start/load-thread.ts" },
-  format: "cjs",
-  outExtension: { ".js": ".cjs" },
-}
-
 try {
-  const builds = await Promise.all([
-    build({ ...options, entryPoints: [...entries, ...more], chunkNames: "chunks/[hash]", splitting: true }),
+  const [shared, bin] = await Promise.all([
+    build({
+      ...options,
+      entryPoints: [...entries, ...more],
+      chunkNames: "chunks/chunk-[hash]",
+      splitting: true,
+      metafile: true,
+    }),
     build({ ...options, entryPoints: ["src/cli/bin.ts"] }),
-    build({ ...options, ...loader }),
-    buildThreads(options),
   ])
-  const outputFiles = builds.flatMap((one) => one.outputFiles)
-  outputFiles.forEach(write)
+  const outputFiles = [...renameChunks(shared), ...bin.outputFiles]
+  outputFiles.forEach(writeOutput)
   removeOldCode(outputFiles)
 } catch (error) {
   // esbuild has already printed the mistakes in the sources.

@@ -19,7 +19,7 @@ const packageName = (): string => {
 }
 
 /** Installs a version of Node, and returns the path of its program. */
-function installed(major: number): string {
+function installNode(major: number): string {
   const prefix = join(folder, `${major}`)
   const options = ["--prefix", prefix, "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"]
   execFileSync("npm", ["install", ...options, `${packageName()}@${major}`], { stdio: "ignore" })
@@ -65,10 +65,12 @@ test("the sources run with tsx, in a thread too", () => {
   expect(outputOf(process.execPath, command, ["--import", "tsx", "src/cli/bin.ts"])).toEqual(expectedOf(command))
 })
 
+const runningMajor = Number.parseInt(process.versions.node, 10)
+
 describe.each([20, 22, 24])("on Node %d", (major) => {
   let node = ""
   beforeAll(() => {
-    node = installed(major)
+    node = major === runningMajor ? process.execPath : installNode(major)
   })
 
   test("it is that version", () => {
@@ -78,6 +80,9 @@ describe.each([20, 22, 24])("on Node %d", (major) => {
   test.each(commands)("the built program prints the same as the single modules on this version: %s", (command) => {
     expect(outputOf(node, command)).toEqual(expectedOf(command))
   })
+
+  // Other test files cover the following on the running version.
+  if (major === runningMajor) return
 
   test("serve starts, injects a fault and stops", async ({ onTestFinished }) => {
     const child = spawn(node, [bundledCommand(), "serve", "--port", "0", "--http", "0", "--json"])

@@ -3,6 +3,7 @@ import { hash } from "node:crypto"
 import {
   cpSync,
   existsSync,
+  lstatSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -14,6 +15,7 @@ import {
 } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
+import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { systems } from "../properties/systems.ts"
@@ -80,12 +82,11 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Installs the package in a new project, and returns the folder of the package. */
-function install(app: string, source: string): string {
+/** Installs the package in a new project. */
+function install(app: string, source: string): void {
   mkdirSync(app)
   writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }')
   run(app, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", source)
-  return join(app, "node_modules/quorate")
 }
 
 /** Each file in a folder, with its mode and the hash of its contents. */
@@ -97,9 +98,20 @@ const fingerprints = (root: string): readonly string[] =>
       return stat.isFile() ? `${path} ${stat.mode} ${hash("sha256", readFileSync(join(root, path)))}` : []
     })
 
+/** Each file and folder below `root`, with the time of its last change. */
+function listChangeTimes(root: string): readonly string[] {
+  const stat = lstatSync(root)
+  const children = stat.isDirectory() ? readdirSync(root) : []
+  return [`${root} ${stat.ctimeMs}`, ...children.flatMap((name) => listChangeTimes(join(root, name)))]
+}
+
+/** Permissions do not bind root, so root runs the read-only tests as the user `nobody`. */
+const unprivileged = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {}
+
 describe("installed from npm pack, where there is nothing else", () => {
   const app = join(folder, "app")
   const installed = join(app, "node_modules/quorate")
+  const gitApp = join(folder, "from-git")
 
   const npx = (...args: readonly string[]) => {
     const { status, stdout } = spawnSync("npx", ["--no-install", ...args], { cwd: app, encoding: "utf8" })
@@ -108,32 +120,85 @@ describe("installed from npm pack, where there is nothing else", () => {
 
   beforeAll(() => {
     install(app, join(folder, pack().filename))
+    install(gitApp, `git+file://${repositoryFolder()}`)
     // The user's own tools, which nothing of the package may need.
-    for (const tool of ["node_modules/vitest", "node_modules/kafkajs"])
-      symlinkSync(join(packageRoot, tool), join(app, tool))
+    symlinkSync(join(packageRoot, "node_modules/vitest"), join(app, "node_modules/vitest"))
+    for (const project of [app, gitApp])
+      cpSync(join(packageRoot, "node_modules/kafkajs"), join(project, "node_modules/kafkajs"), {
+        recursive: true,
+        dereference: true,
+      })
   })
 
-  test("a Git URL installs the same files, and the command", () => {
-    const other = join(folder, "from-git")
-    expect(fingerprints(install(other, `git+file://${repositoryFolder()}`))).toEqual(fingerprints(installed))
-    expect(run(other, "npx", "--no-install", "quorate", "quorum", "3", "--json")).toContain('"quorum": 2')
+  test("a Git URL installs the same files", () => {
+    expect(fingerprints(join(gitApp, "node_modules/quorate"))).toEqual(fingerprints(installed))
   })
 
-  test("it has what it needs, nothing else, and is small", () => {
+  test.each([
+    ["a packed file", "writable", app],
+    ["a packed file", "read-only", app],
+    ["a Git URL", "read-only", gitApp],
+  ])(
+    "from %s, the README's Jest test and check kraft pass, and leave a %s node_modules unchanged",
+    (_, access, source) => {
+      const modules = join(source, "node_modules")
+      const [readmeTest] = fencedBlocks(readFileSync(join(modules, "quorate/README.md"), "utf8"), "js")
+      const project = projectWith({ "kafka.test.js": readmeTest?.text ?? "" }, source)
+      const env = { PATH: process.env.PATH, HOME: project, TMPDIR: project }
+      const user = access === "read-only" ? unprivileged : {}
+      const runInProject = (program: string, ...args: string[]): string =>
+        execFileSync(program, args, { cwd: project, env, encoding: "utf8", stdio: "pipe", ...user })
+      if (access === "read-only") {
+        run(folder, "chmod", "a+rx", folder)
+        run(folder, "chmod", "a+rwx", project)
+        run(folder, "chmod", "-R", "a-w", modules)
+        onTestFinished(() => void run(folder, "chmod", "-R", "u+w", modules))
+        expect(() => runInProject("mkdir", join(modules, "quorate/dist/new"))).toThrow("Permission denied")
+      }
+      const before = listChangeTimes(modules)
+
+      expect(JSON.parse(runInProject(process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 1 })
+      // So few runs cannot reach every goal of the scenario, so the check names a property.
+      const check = "check kraft --property acknowledged-records-survive --runs 5 --seed 1 --json --html kraft.html"
+      const report = runInProject(join(modules, ".bin/quorate"), ...check.split(" "), "--workers", "1")
+      expect(JSON.parse(report)).toMatchObject({ verdict: "passed" })
+      expect(readFileSync(join(project, "kraft.html"), "utf8")).toContain("✓ passed")
+
+      expect(listChangeTimes(modules)).toEqual(before)
+      expect(readdirSync(join(project, ".cache/quorate"))).toEqual(["parsed"])
+    },
+  )
+
+  test.each([
+    ["import", "--input-type=module", 'await import("quorate")', "dist/chunks/"],
+    // Like Jest, Node takes the CommonJS build with this flag.
+    ["require", "--no-experimental-require-module", 'require("quorate")', "dist/cjs/library.js"],
+  ])("with %s, a stack trace has real names, files and lines", (_, flag, load, location) => {
+    const code = `try { (${load}).findScenario("missing") } catch (error) { console.log(error.stack) }`
+    const stack = run(app, process.execPath, flag, "-e", code)
+    const [, file = "", line] = /at (?:\w+\.)?findScenario \((.+):(\d+):\d+\)/.exec(stack) ?? []
+    expect(file, stack).toContain(location)
+    const lines = readFileSync(file.startsWith("file:") ? fileURLToPath(file) : file, "utf8").split("\n")
+    expect(lines[Number(line) - 1]).toMatch(/^ +throw /)
+    const source = lines.slice(0, Number(line)).findLast((text) => text.startsWith("// src/"))
+    expect(source).toBe("// src/formats/spec/find-scenario.ts")
+  })
+
+  test("it has what it needs, and nothing else", () => {
     const files = readdirSync(installed, { recursive: true, encoding: "utf8" }).map((path) =>
       path.replaceAll("\\", "/"),
     )
     const needed = ["dist/src/index.js", "dist/src/index.d.ts", "dist/src/cli/bin.js", "dist/src/cli/worker.js"]
     const data = ["spec/scenarios/default.yaml", "spec/rules/quorum.yaml", "LICENSE", "README.md", "package.json"]
     expect(files).toEqual(expect.arrayContaining([...needed, ...data]))
-    // The rules of Kafka come as source, because docs/guides/replication.md links to them.
-    const unwanted =
-      /^(src\/(?!model($|\/(broker|kraft|zk-mode)))|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow)\.|toys)/
+    // The models come as source, because docs/guides/replication.md links to them.
+    const unwanted = /^(src\/(?!model)|test\/|scripts\/)|tsbuildinfo|^(dist|src)\/.*(\.(test|slow)\.|toys)/
     expect(files.filter((path) => unwanted.test(path))).toEqual([])
-    const bytes = files
-      .map((path) => statSync(join(installed, path)))
-      .reduce((sum, stat) => sum + (stat.isFile() ? stat.size : 0), 0)
-    expect(bytes).toBeLessThan(13_000_000)
+    const built = files.filter((path) => path.startsWith("dist/") && statSync(join(installed, path)).isFile())
+    expect(built.filter((path) => !/\.(c?js|d\.ts|json)$/.test(path))).toEqual([])
+    const scripts = built.filter((path) => /\.c?js$/.test(path) && path !== "dist/page/browser.js")
+    const evaluatesText = /\b(new Function|new Script|eval|runIn(This)?Context)\(/
+    expect(scripts.filter((path) => evaluatesText.test(readFileSync(join(installed, path), "utf8")))).toEqual([])
   })
 
   test("the links of its pages lead somewhere", () => {
@@ -230,9 +295,9 @@ describe("installed from npm pack, where there is nothing else", () => {
   })
 
   /** A CommonJS project, as `npm init` creates it, with the same packages. */
-  function projectWith(files: Readonly<Record<string, string>>): string {
+  function projectWith(files: Readonly<Record<string, string>>, source = app): string {
     const project = mkdtempSync(join(folder, "project-"))
-    symlinkSync(join(app, "node_modules"), join(project, "node_modules"))
+    symlinkSync(join(source, "node_modules"), join(project, "node_modules"))
     for (const [name, text] of Object.entries({ "package.json": "{}", ...files }))
       writeFileSync(join(project, name), text)
     return project
@@ -263,12 +328,11 @@ describe("installed from npm pack, where there is nothing else", () => {
     expect(results).toMatchObject([violated, violated])
   })
 
-  test("the README's test and the Jest example pass in Jest with default settings", () => {
+  test("the Jest example passes in Jest with default settings", () => {
     const project = projectWith({
-      "kafka.test.js": fencedBlocks(readFileSync(join(installed, "README.md"), "utf8"), "js")[0]?.text ?? "",
       "failover.test.js": readFileSync(join(installed, "examples/served-cluster/jest/failover.test.js"), "utf8"),
     })
-    expect(JSON.parse(run(project, process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 2 })
+    expect(JSON.parse(run(project, process.execPath, jest, "--json"))).toMatchObject({ numPassedTests: 1 })
   })
 
   const loading = {

@@ -35,7 +35,7 @@ const isComparable = (tool: string, variant: string, workload: string): boolean 
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-bench-"))
 try {
-  const dist = buildOurs(directory, ["--small"])
+  const dist = buildOurs(directory)
   const prepared = [...prepareOthers(directory, isComparable), ...prepareSimulations(directory, isWanted)]
   const others = prepared.flatMap((search) => ("run" in search ? [{ search, runs: [] as Measured[] }] : []))
   const ourRuns = ours

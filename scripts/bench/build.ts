@@ -7,10 +7,10 @@ import { build } from "./others/checker.ts"
  * Builds Quorate as users get it, together with the scripts that are measured, and returns the folder of the built code. It
  * builds in `directory`, so that the scripts do not end up in the package.
  */
-export function buildOurs(directory: string, flags: readonly string[] = []): string {
+export function buildOurs(directory: string): string {
   const dist = join(directory, "dist")
   const measured = ["scripts/bench/blind/one.ts", "scripts/bench/judge/yardstick.ts", "scripts/bench/two-phase.ts"]
-  build(packageRoot, process.execPath, ["scripts/bundle.js", dist, ...measured, ...flags])
+  build(packageRoot, process.execPath, ["scripts/bundle.js", dist, ...measured])
   linkPackage(directory)
   return dist
 }

@@ -4,11 +4,11 @@
 import { workerData } from "node:worker_threads"
 import { systems } from "../../properties/systems.ts"
 import { packageRoot } from "../support/package-root.ts"
-import { startCache } from "../support/start-cache.ts"
+import { enableParseCache } from "../support/yaml/document.ts"
 import { bugs } from "./bugs/command.ts"
 import { check } from "./check/command.ts"
 import { kip101 } from "./demo/command.ts"
-import { compileQuickly } from "./process/compiler.ts"
+import { compileLate, compileQuickly } from "./process/compiler.ts"
 import { work } from "./process/worker-io.ts"
 import { replay } from "./replay/command.ts"
 import { runCommand } from "./run-command.ts"
@@ -16,14 +16,16 @@ import { awaitTasks } from "./search-thread.ts"
 
 const commands = { check, replay, bugs } as const
 
+if (!process.env.NODE_DISABLE_COMPILE_CACHE) enableParseCache()
+
 if (workerData) {
   compileQuickly()
-  void work((argv, io) => {
+  await work((argv, io) => {
     const name = argv[0] as keyof typeof commands
+    if (name !== "check") compileLate()
     const parts = { io, systems, root: packageRoot, demonstration: kip101 }
     return runCommand(argv, io, name, (help) => commands[name](argv.slice(1), { ...parts, help }))
   })
 } else {
-  startCache?.save()
   awaitTasks()
 }

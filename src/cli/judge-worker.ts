@@ -7,6 +7,6 @@ import { runCommand } from "./run-command.ts"
 
 compileQuickly()
 compileLate()
-void work((argv, io) => runCommand(argv, io, "judge", (help) => judge(argv.slice(1), { io, help })))
-  // Ends only this thread, which would wait for the compiler first.
-  .then(() => process.exit())
+await work((argv, io) => runCommand(argv, io, "judge", (help) => judge(argv.slice(1), { io, help })))
+// Ends only this thread, which would wait for the compiler first.
+process.exit()

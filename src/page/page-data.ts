@@ -132,3 +132,9 @@ export interface StoryStep extends DrawnStep {
 }
 
 export type PageData = ChaosPage | TracePage | HistoryPage | SurvivePage | TestPage
+
+/** The body of a page, with all text escaped, and its style sheet. */
+export interface RenderedPage {
+  readonly html: string
+  readonly style: string
+}

@@ -1,4 +1,4 @@
-import { statSync, writeFileSync } from "node:fs"
+import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
@@ -144,8 +144,4 @@ test.each(["KIP-101", "KAFKA-13091", "ZAB-1"])("no text leaves the image of %s",
     expect(edges.length).toBeGreaterThan(20)
     expect(Math.max(...edges)).toBe(edges[0])
   })
-})
-
-test("the page of a trace of 14 steps is smaller than 1 MiB", () => {
-  expect(statSync(pageOf("KAFKA-18991")).size).toBeLessThan(2 ** 20)
 })

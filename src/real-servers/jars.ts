@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs"
-import { homedir } from "node:os"
-import { delimiter, dirname, join, resolve } from "node:path"
+import { delimiter, dirname, join } from "node:path"
+import { userCacheFolder } from "../support/cache-folder.ts"
 import { QuorateError } from "../support/errors.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { checkMachine, versionOf } from "./java.ts"
@@ -36,9 +36,8 @@ export async function jarsOf(
 
 /** An installed package may be read-only, and an update replaces it. So only a checkout keeps the jars in its own folder. */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env, root = packageRoot): string {
-  if (env.QUORATE_CACHE) return resolve(env.QUORATE_CACHE)
-  if (existsSync(join(root, "src/real-servers"))) return join(root, "node_modules/.cache/quorate")
-  return resolve(env.XDG_CACHE_HOME || join(homedir(), ".cache"), "quorate")
+  const isCheckout = existsSync(join(root, "src/real-servers"))
+  return isCheckout && !env.QUORATE_CACHE ? join(root, "node_modules/.cache/quorate") : userCacheFolder(env)
 }
 
 const hasJars = (folder: string): boolean =>

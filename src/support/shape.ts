@@ -1,7 +1,6 @@
 import * as z from "zod"
 import { list, plain } from "./nearest.ts"
 import { dotted, type Path } from "./problem.ts"
-import { startCache } from "./start-cache.ts"
 
 /** The part of JSON Schema that our definitions come out as; read only to phrase what was expected. */
 export interface Shape {
@@ -28,10 +27,9 @@ export interface Shape {
 
 const shapes = new WeakMap<z.ZodType, Shape>()
 
-/** What a schema accepts as input, as JSON Schema. Only a schema that the code alone determines may have a `cacheKey`. */
-export function shapeOf(schema: z.ZodType, cacheKey?: string): Shape {
-  const convert = (): Shape => z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as Shape
-  const shape = shapes.get(schema) ?? (cacheKey && startCache ? startCache.dataOf(cacheKey, "", convert) : convert())
+/** What a schema accepts as input, as JSON Schema. */
+export function shapeOf(schema: z.ZodType): Shape {
+  const shape = shapes.get(schema) ?? (z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as Shape)
   shapes.set(schema, shape)
   return shape
 }

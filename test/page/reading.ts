@@ -34,7 +34,6 @@ async function reading(browser: Browser, file: string, read: (page: Page) => Pro
     if (!request.url().startsWith("file:")) complaints.push(`asks the network for ${request.url()}`)
   })
   await page.goto(pathToFileURL(file).href)
-  if (await page.$("script")) await page.waitForSelector("script#code", { state: "attached" })
   await read(page)
   expect(complaints).toEqual([])
   await page.close()

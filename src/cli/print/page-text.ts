@@ -1,29 +1,17 @@
 import { execFileSync } from "node:child_process"
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync } from "node:fs"
+import { createRequire } from "node:module"
 import { join } from "node:path"
-import { createContext, runInContext } from "node:vm"
-import { brotliDecompressSync, gzipSync } from "node:zlib"
-import type { PageData } from "../../page/page-data.ts"
+import type { PageData, RenderedPage } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
-/** What the page's code offers outside a browser. */
+/** What `scripts/bundle-page.js` builds. */
 interface PageCode {
-  readonly code: string
-  readonly loader: string
-  readonly styleOf: (kind: PageData["kind"]) => string
-  /** The page as HTML, where every text stays a text. */
-  readonly draw: (data: string) => string
+  readonly browserScript: string
+  readonly renderPage: (json: string) => RenderedPage
 }
-
-/** A page has its code compressed, which halves its size. The policy checks the hash of the unpacked code too. */
-const loaderOf = (code: string): string => `
-const loader = document.currentScript
-const bytes = Uint8Array.from(atob("${gzipSync(code).toString("base64")}"), (byte) => byte.charCodeAt(0))
-new Response(new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"))).text()
-  .then((text) => loader.replaceWith(Object.assign(document.createElement("script"), { id: "code", text })))
-`
 
 let known: PageCode | undefined
 
@@ -32,14 +20,14 @@ let known: PageCode | undefined
  * history could, even if it got past the escaping.
  */
 export function pageText(data: PageData): string {
-  known ??= pageCode()
-  const { code, loader, styleOf, draw } = known
-  const style = styleOf(data.kind)
+  known ??= loadPageCode()
+  const { browserScript, renderPage } = known
   const json = JSON.stringify(data).replaceAll("<", "\\u003c")
+  const { html, style } = renderPage(json)
   // The page of a test is only read, so it needs neither the code nor the models in it.
   const isStatic = data.kind === "test" || data.kind === "chaos"
-  const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${loader}</script>\n`
-  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : [loader, code].map(hashOf).join(" ")}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
+  const scripts = `<script type="application/json" id="data">${json}</script>\n<script>${browserScript}</script>\n`
+  const policy = `default-src 'none'; script-src ${isStatic ? "'none'" : hashOf(browserScript)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'`
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -50,7 +38,7 @@ export function pageText(data: PageData): string {
 <style>${style}</style>
 </head>
 <body>
-<div id="page">${draw(json)}</div>
+<div id="page">${html}</div>
 ${isStatic ? "" : scripts}</body>
 </html>
 `
@@ -61,23 +49,18 @@ const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(
 const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;")
 
-function pageCode(): PageCode {
-  const code = bundle()
-  const context = createContext({ TextEncoder, TextDecoder, structuredClone, URL })
-  runInContext(code, context)
-  return { code, loader: loaderOf(code), ...(context as Pick<PageCode, "styleOf" | "draw">) }
+function loadPageCode(): PageCode {
+  buildInClone()
+  const { renderPage } = createRequire(import.meta.url)(join(packageRoot, "dist/page/render.cjs"))
+  return { renderPage, browserScript: readFileSync(join(packageRoot, "dist/page/browser.js"), "utf8") }
 }
 
-/** The code of the page, with the engine and the models. A package has it ready, and a clone bundles its current sources. */
-function bundle(): string {
+/** A package has the page's code ready, and a clone builds it from its current sources. */
+function buildInClone(): void {
   const bundler = join(packageRoot, "scripts/bundle-page.js")
-  if (!existsSync(bundler)) return brotliDecompressSync(readFileSync(join(packageRoot, "dist/page.js.br"))).toString()
+  if (!existsSync(bundler)) return
   try {
-    return execFileSync(process.execPath, [bundler, "--print"], {
-      encoding: "utf8",
-      maxBuffer: 64 * 1024 * 1024,
-      stdio: ["ignore", "pipe", "pipe"],
-    })
+    execFileSync(process.execPath, [bundler], { stdio: "pipe" })
   } catch (error) {
     throw new QuorateError("FILE", `the page cannot be built: run npm ci in ${packageRoot} first`, { cause: error })
   }

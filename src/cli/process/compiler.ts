@@ -26,11 +26,3 @@ export function compileForRuns(): void {
   compileLate()
   setFlagsFromString("--always-sparkplug")
 }
-
-/**
- * Without this, a long command drops the code of its start before it saves its cache. The flag must not change while V8 drops code,
- * and search threads set it. So every thread that may start them calls this first.
- */
-export function keepBytecode(): void {
-  setFlagsFromString("--no-flush-bytecode")
-}

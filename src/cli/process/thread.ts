@@ -2,9 +2,6 @@ import { join } from "node:path"
 import { Worker, type WorkerOptions } from "node:worker_threads"
 import { packageRoot } from "../../support/package-root.ts"
 
-/** The threads of `scripts/bundle-threads.js`. */
-const scripts: readonly string[] = ["check-worker", "judge-worker"]
-
 /**
  * Starts a module of `src/cli`, named without its suffix, in a thread. It must be an entry of `scripts/bundle.js`. The tests
  * compile each module on its own. From the source it needs tsx, since Node 20 reads no TypeScript in threads.
@@ -15,9 +12,7 @@ export function startThread(name: string, options: WorkerOptions): Worker {
   if (import.meta.url.endsWith("/thread.js"))
     return new Worker(new URL(`../${name}.js`, import.meta.url), { ...options, env })
   if (!import.meta.url.endsWith(".ts"))
-    return scripts.includes(name)
-      ? new Worker(join(packageRoot, "dist/src/cli/load-thread.cjs"), { ...options, env, argv: [name] })
-      : new Worker(join(packageRoot, `dist/src/cli/${name}.js`), { ...options, env })
+    return new Worker(join(packageRoot, `dist/src/cli/${name}.js`), { ...options, env })
   const url = new URL(`../${name}.ts`, import.meta.url)
   const tsx = import.meta.resolve("tsx/esm/api")
   const start = `import(${JSON.stringify(tsx)}).then(({ register }) => { register(); return import(${JSON.stringify(url.href)}) })`

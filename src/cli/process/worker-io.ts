@@ -1,7 +1,6 @@
 import { availableParallelism } from "node:os"
 import { parentPort, workerData } from "node:worker_threads"
 import { invariant } from "../../support/errors.ts"
-import { startCache } from "../../support/start-cache.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { harmless } from "../io.ts"
@@ -25,10 +24,7 @@ const ioFor = (input: WorkerInput, flag: Int32Array, width: Int32Array): Io => (
   checkpoint: (file, every) => checkpointFile(file, every, now),
   startSearch: (job, threads) => send({ kind: "search", job, threads }),
   startRuns: (job, ports) => port.postMessage({ kind: "runs", job, ports } satisfies WorkerMessage, ports),
-  prepareRuns() {
-    startCache?.save()
-    compileForRuns()
-  },
+  prepareRuns: compileForRuns,
   cores: availableParallelism(),
   settled: (code) => send({ kind: "settled", code }),
   isTerminal: input.isTerminal,
@@ -45,5 +41,4 @@ export async function work(command: (argv: readonly string[], io: Io) => Exit): 
   const input = workerData as WorkerInput
   const io = ioFor(input, new Int32Array(input.interrupted), new Int32Array(input.width))
   send({ kind: "exit", code: await command(input.argv, harmless(io)) })
-  startCache?.save()
 }

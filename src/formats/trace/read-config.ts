@@ -25,7 +25,7 @@ export function readTraceConfig(
   systems: readonly System[],
   { overrides, root }: { readonly overrides: readonly Override[]; readonly root: string },
 ): Pick<Configuration, "config" | "notes" | "isChosen"> & { readonly recorded: unknown } {
-  const shape = { properties: { config: shapeOf(system.config, `config of ${system.name}`) } }
+  const shape = { properties: { config: shapeOf(system.config) } }
   const meant = asMeant({ ...given, data: { config: data.config ?? {} } }, shape, system.knownSettings ?? [])
   const written = partAt(meant.data, ["config"])
   const { baseline, note }: Reading =

@@ -5,8 +5,9 @@ import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
 import { packageRoot } from "../package-root.ts"
 import { dotted, type Path, type Problem, refusal } from "../problem.ts"
-import { startCache } from "../start-cache.ts"
+import { version } from "../version.ts"
 import { guard } from "./guard.ts"
+import { parseCached } from "./parse-cache.ts"
 import { explainSyntax, unlikeSpace } from "./syntax.ts"
 
 /** A YAML text as plain data, which still knows where each part of it stands. */
@@ -38,6 +39,14 @@ export function readDocument(file: string, code: ErrorCode = "BAD_SPEC"): SpecDo
     : read()
 }
 
+/** Each version of Quorate has its own entries in the cache. Undefined in the library, which writes no cache. */
+let cacheVersion: string | undefined
+
+/** From now on, this thread keeps the package's parsed YAML in the user's cache folder. */
+export function enableParseCache(): void {
+  cacheVersion = version()
+}
+
 const isOwn = (file: string): boolean =>
   ["spec/", "traces/"].some((folder) => file.startsWith(join(packageRoot, folder)))
 
@@ -45,18 +54,17 @@ const isOwn = (file: string): boolean =>
 export function parseFile(text: string, file: string, code: ErrorCode): SpecDocument {
   let document: SpecDocument | undefined
   const parsed = (): SpecDocument => (document ??= parseText(text, file, code))
-  if (startCache === undefined || !isOwn(file)) return parsed()
-  const cache = startCache
-  const name = file.slice(packageRoot.length)
-  const data = cache.dataOf(name, text, () => parsed().data)
+  if (cacheVersion === undefined || !isOwn(file)) return parsed()
+  const name = join(cacheVersion, file.slice(packageRoot.length))
+  const data = parseCached(name, text, () => parsed().data)
   let typed: ReadonlyMap<string, string | undefined> | undefined
   return {
     file,
     data,
     place: (path, part) => parsed().place(path, part),
     typed(path) {
-      typed ??= cache.dataOf(
-        `${name} as typed`,
+      typed ??= parseCached(
+        `${name}.typed`,
         text,
         () => new Map(pathsIn(data).map((one) => [JSON.stringify(one), parsed().typed(one)])),
       )

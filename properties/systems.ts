@@ -1,13 +1,13 @@
 import { type System, system } from "../src/formats/spec/system.ts"
 import { settingsWithKraft, settingsWithZooKeeper } from "../src/model/broker/known-settings.ts"
 import { newerFeatures } from "../src/model/broker/newer-features.ts"
-import { sweepOf } from "../src/model/broker/sweep.ts"
+import { planClusterSweep } from "../src/model/broker/sweep.ts"
 import { groupsConfig, promptInGroups } from "../src/model/groups/config.ts"
 import { groupSettings, newerInGroups } from "../src/model/groups/known-settings.ts"
 import { consumerGroups, groupWorld, notesOnClients } from "../src/model/groups/model.ts"
 import { kraftCluster, kraftClusterConfig, kraftTransactions } from "../src/model/kraft/index.ts"
-import { quorumAlone } from "../src/model/kraft/model.ts"
-import { notesOnTiming } from "../src/model/network/timing.ts"
+import { planQuorumSearch } from "../src/model/kraft/model.ts"
+import { listTimingNotes } from "../src/model/network/timing.ts"
 import { asyncIsr, asyncIsrConfig, publishedConfig, publishedSpecs } from "../src/model/published/kafka/index.ts"
 import { kip966, kip966Config } from "../src/model/published/kip-966/index.ts"
 import { kraft, kraftConfig } from "../src/model/published/kraft/index.ts"
@@ -67,12 +67,12 @@ export const systems: readonly System[] = [
     replaceableRules: rulesOfCluster,
     assumes: javaClients,
     revision: () => 8,
-    notes: notesOnTiming,
+    notes: listTimingNotes,
     watched: withAcks1,
     promptGroups: ["checkpoints", "zookeeper", "clients", "control", "fetches"],
     storedTraces: clusterFitting,
     sweep: (config) =>
-      sweepOf(config, [
+      planClusterSweep(config, [
         ["zookeeper", "control"],
         ["zookeeper", "fetches"],
       ]),
@@ -105,13 +105,13 @@ export const systems: readonly System[] = [
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
     revision: () => 8,
-    quorum: quorumAlone,
-    notes: notesOnTiming,
+    quorum: planQuorumSearch,
+    notes: listTimingNotes,
     watched: withAcks1,
     promptGroups: ["checkpoints", "clients", "elections", "control", "fetches"],
     storedTraces: clusterFitting,
     sweep: (config) =>
-      sweepOf(config, [
+      planClusterSweep(config, [
         ["control", "elections"],
         ["fetches", "elections"],
       ]),

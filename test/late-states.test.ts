@@ -3,12 +3,12 @@ import { dataText } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
 import { enabledSteps, take } from "../src/engine/walk.ts"
 import { kraftCluster, kraftClusterConfig, noKraftBudgets } from "../src/model/kraft/index.ts"
-import type { Networked } from "../src/model/network/faults.ts"
+import type { NetworkedState } from "../src/model/network/faults.ts"
 import type { WithLateChannels } from "../src/model/network/late-channels.ts"
 import { clusterOf } from "./drivers/cluster.ts"
 import { some } from "./thorough.ts"
 
-type State = Networked & Partial<WithLateChannels>
+type State = NetworkedState & Partial<WithLateChannels>
 type Build = (timing: object) => Model<State>
 
 const kafka = (brokers: number, clients: number): object => ({

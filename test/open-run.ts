@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { OpenDriver } from "../src/driver/served/open-driver.ts"
+import { ServedDriver } from "../src/driver/served/open-driver.ts"
 import { brokerProcess, topicOf } from "../src/model/broker/names.ts"
 import { textCodec } from "../src/model/groups/codec.ts"
 import { withReplicas } from "../src/model/kraft/controller/reassign.ts"
@@ -7,18 +7,18 @@ import { withElection } from "../src/model/kraft/controller/requested-election.t
 import { withAssignedTopic, withoutTopic } from "../src/model/kraft/controller/topics.ts"
 import { controllerProcess } from "../src/model/kraft/names.ts"
 import { controllerName } from "../src/model/kraft/quorum/voters.ts"
-import { ends } from "../src/model/network/state.ts"
-import { type OpenCluster, type OpenRules, openCluster } from "../src/model/served/cluster.ts"
+import { splitLink } from "../src/model/network/state.ts"
+import { createServedModel, type ServedModel, type ServedRules } from "../src/model/served/cluster.ts"
 import { offsetsLog, transactionLog } from "../src/model/transactions/entries.ts"
 
 /** A driver of three brokers, with a way to its private state, and with what it has acknowledged. */
-export function openRun(rules: OpenRules, controllers = 3) {
+export function openRun(rules: ServedRules, controllers = 3) {
   const seen = { writes: new Map<number, number>(), commits: new Map<string, bigint>(), isRetrying: false }
-  let open!: OpenCluster
+  let open!: ServedModel
   const retrying = () => Object.assign(seen, { isRetrying: true })
   const outside = { codec: textCodec, fencesAtOnce: true, numberOf: () => 0, changed() {}, retrying }
-  const driver = new OpenDriver(rules, { brokers: 3, controllers }, outside, (...given) => {
-    open = openCluster(...given)
+  const driver = new ServedDriver(rules, { brokers: 3, controllers }, outside, (...given) => {
+    open = createServedModel(...given)
     return open
   })
   const leaderOf = (partition: string) => driver.metadata.partitions[partition]?.leader ?? 1
@@ -89,22 +89,22 @@ export function openRun(rules: OpenRules, controllers = 3) {
       driver.administer(withReplicas(driver.kraft.rules, driver.metadata, partition, from(next(leaderOf(partition)))))
       driver.administer(withElection(driver.kraft.rules, driver.metadata, partition, "preferred"))
     },
-    crash: (broker: number) => driver.happen("CrashBroker", { broker }),
-    stop: (broker: number) => driver.happen("ShutDownBroker", { broker }),
-    restart: (broker: number) => driver.happen("RestartBroker", { broker }),
-    loseDisk: (broker: number) => driver.happen("RestartBrokerWithoutDisk", { broker }),
-    expire: (broker: number) => driver.happen("ExpireSession", { broker }),
+    crash: (broker: number) => driver.tryEvent("CrashBroker", { broker }),
+    stop: (broker: number) => driver.tryEvent("ShutDownBroker", { broker }),
+    restart: (broker: number) => driver.tryEvent("RestartBroker", { broker }),
+    loseDisk: (broker: number) => driver.tryEvent("RestartBrokerWithoutDisk", { broker }),
+    expire: (broker: number) => driver.tryEvent("ExpireSession", { broker }),
     hold: (broker: number) => driver.setHeld("follower", broker, true),
     cut: (id: number) => driver.setLink(brokerProcess(id), brokerProcess(next(id)), false),
     cutOff: (id: number) => driver.setLink(brokerProcess(id), controllerProcess, false),
-    crashController: (voter: number) => voter <= controllers && driver.happen("CrashController", { voter }),
-    restartController: (voter: number) => voter <= controllers && driver.happen("RestartController", { voter }),
+    crashController: (voter: number) => voter <= controllers && driver.tryEvent("CrashController", { voter }),
+    restartController: (voter: number) => voter <= controllers && driver.tryEvent("RestartController", { voter }),
     isolate(id: number) {
       for (const other of driver.controllers)
         if (other !== id) driver.setLink(controllerName(id), controllerName(other), false)
     },
     heal() {
-      for (const link of Object.keys(open.state.links).map(ends)) driver.setLink(link.from, link.to, true)
+      for (const link of Object.keys(open.state.links).map(splitLink)) driver.setLink(link.from, link.to, true)
       for (const id of driver.brokers) {
         driver.setHeld("follower", id, false)
         events.restart(id)
@@ -113,8 +113,8 @@ export function openRun(rules: OpenRules, controllers = 3) {
     },
     time(broker: number) {
       for (const pair of driver.lagging)
-        driver.happen("ShrinkIsr", pair) || driver.happen("ShrinkIsrOfSlowFollower", pair)
-      for (const partition of driver.leaderless) driver.happen("ElectPeriodically", { partition })
+        driver.tryEvent("ShrinkIsr", pair) || driver.tryEvent("ShrinkIsrOfSlowFollower", pair)
+      for (const partition of driver.leaderless) driver.tryEvent("ElectPeriodically", { partition })
       driver.transactions.timeOut({ broker, id: sender.id })
       driver.checkpoint(broker)
     },

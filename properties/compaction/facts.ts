@@ -1,7 +1,7 @@
-import type { Batch, KeyedRecord } from "../../src/model/compaction/batch.ts"
+import type { KeyedBatch, KeyedRecord } from "../../src/model/compaction/batch.ts"
 import type { CompactionConfig } from "../../src/model/compaction/config.ts"
-import type { Log } from "../../src/model/compaction/log.ts"
-import { afterFetch, type Reading, readingFrom } from "../../src/model/compaction/reading.ts"
+import type { CompactedLog } from "../../src/model/compaction/log.ts"
+import { applyFetch, newTableReader, type TableReader } from "../../src/model/compaction/reading.ts"
 import { type CompactedPartition, logOf } from "../../src/model/compaction/state.ts"
 import { memoizeOn } from "../../src/model/memoized.ts"
 
@@ -10,17 +10,17 @@ import { memoizeOn } from "../../src/model/memoized.ts"
 type Outcome = "committed" | "aborted" | "open"
 
 /** The marker that has ended the transaction of a data batch. */
-export const markerOf = (written: readonly Batch[], batch: Batch): Batch | undefined =>
+export const markerOf = (written: readonly KeyedBatch[], batch: KeyedBatch): KeyedBatch | undefined =>
   written.find(({ marker, first, producer }) => marker && first > batch.last && producer?.id === batch.producer?.id)
 
 /** The fate of a data batch. It is `open` until it is committed in the log, and its transaction's marker too. */
-function outcomeOf(written: readonly Batch[], committed: number, batch: Batch): Outcome {
+function outcomeOf(written: readonly KeyedBatch[], committed: number, batch: KeyedBatch): Outcome {
   const decisive = batch.producer?.isTransactional ? markerOf(written, batch) : batch
   if (decisive === undefined || decisive.last >= committed) return "open"
   return decisive.marker === "abort" ? "aborted" : "committed"
 }
 
-const byOutcome = memoizeOn((written: readonly Batch[], committed) => {
+const byOutcome = memoizeOn((written: readonly KeyedBatch[], committed) => {
   const records: Record<Outcome, KeyedRecord[]> = { committed: [], aborted: [], open: [] }
   for (const batch of written) if (!batch.marker) records[outcomeOf(written, committed, batch)].push(...batch.records)
   return records
@@ -37,7 +37,7 @@ export const stableEnd = (state: CompactedPartition): number =>
 export const tableOf = (records: readonly KeyedRecord[]): ReadonlyMap<KeyedRecord["key"], KeyedRecord> =>
   new Map(records.map((record) => [record.key, record]))
 
-export interface Reader extends Reading {
+export interface Reader extends TableReader {
   readonly reader: string
   /** Whether it has taken longer than delete.retention.ms to reach an offset. */
   wasLateFor(offset: number): boolean
@@ -45,14 +45,15 @@ export interface Reader extends Reading {
 
 /** A log once its replica has learned the high watermark. */
 const committedLog = memoizeOn(
-  (log: Log, highWatermark): Log => (log.highWatermark === highWatermark ? log : { ...log, highWatermark }),
+  (log: CompactedLog, highWatermark): CompactedLog =>
+    log.highWatermark === highWatermark ? log : { ...log, highWatermark },
 )
 
 /** What a new consumer would get from each in-sync replica. Any of them can become the leader. */
 export function newReadersFor({ compaction }: CompactionConfig): (state: CompactedPartition) => readonly Reader[] {
   const readerOf = memoizeOn(
-    (log: Log, broker): Reader => ({
-      ...afterFetch(compaction, log, readingFrom(log.start)),
+    (log: CompactedLog, broker): Reader => ({
+      ...applyFetch(compaction, log, newTableReader(log.start)),
       reader: `a reader of broker ${broker}`,
       wasLateFor: () => false,
     }),
@@ -70,7 +71,7 @@ export function runningReaders({ consumer, history }: CompactedPartition): reado
 export const stuckConsumer = ({ compaction }: CompactionConfig, state: CompactedPartition): readonly Reader[] =>
   runningReaders(state).filter(
     (one) =>
-      afterFetch(compaction, committedLog(logOf(state), state.history.committed), one, 1).position === one.position,
+      applyFetch(compaction, committedLog(logOf(state), state.history.committed), one, 1).position === one.position,
   )
 
 export interface WrongKey {

@@ -1,8 +1,8 @@
 import { type Property, sometimes } from "../../src/engine/property.ts"
-import type { Batch } from "../../src/model/compaction/batch.ts"
+import type { KeyedBatch } from "../../src/model/compaction/batch.ts"
 import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import { batchesFrom } from "../../src/model/compaction/log.ts"
-import type { OfBroker } from "../../src/model/compaction/replication.ts"
+import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import { type Needs, need } from "../preconditions/need.ts"
 import { runningReaders, wrongKeys } from "./facts.ts"
@@ -12,14 +12,15 @@ import { passIn } from "./replicas.ts"
 const expiry = (
   name: string,
   says: string,
-  isMeant: (batch: Batch, later: readonly Batch[]) => boolean,
+  isMeant: (batch: KeyedBatch, later: readonly KeyedBatch[]) => boolean,
 ): Property<State> =>
   sometimes<State>({
     name,
     says,
     reached(before, after, step) {
       const pass = passIn(before, after, step)
-      const isGone = ({ first }: Batch): boolean => !pass?.is.batches.find((one) => one.first === first)?.records.length
+      const isGone = ({ first }: KeyedBatch): boolean =>
+        !pass?.is.batches.find((one) => one.first === first)?.records.length
       return (
         pass?.was.batches.some(
           (one, at, all) =>
@@ -46,7 +47,7 @@ export const compactionGoals: readonly Property<State>[] = [
     says: "A follower fetches from an offset that its leader has compacted away",
     reached(before, _, { action, choice }) {
       if (action !== "CatchUp") return false
-      const { end } = logOf(before, (choice as OfBroker).broker)
+      const { end } = logOf(before, (choice as CompactionBroker).broker)
       const leader = logOf(before)
       return end >= leader.start && (batchesFrom(leader, end)[0]?.first ?? end) > end
     },

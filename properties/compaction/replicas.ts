@@ -1,8 +1,8 @@
 import type { Step } from "../../src/engine/model.ts"
 import { afterHealing, always, alwaysNext, type Property } from "../../src/engine/property.ts"
-import type { Batch } from "../../src/model/compaction/batch.ts"
-import { type Log, producersOf } from "../../src/model/compaction/log.ts"
-import type { OfBroker } from "../../src/model/compaction/replication.ts"
+import type { KeyedBatch } from "../../src/model/compaction/batch.ts"
+import { type CompactedLog, producersOf } from "../../src/model/compaction/log.ts"
+import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { brokersOf, logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import { markerOf, recordsThatAre } from "./facts.ts"
 
@@ -11,8 +11,8 @@ export function passIn(
   before: State,
   after: State,
   { action, choice }: Step,
-): (OfBroker & { was: Log; is: Log }) | null {
-  const { broker } = choice as OfBroker
+): (CompactionBroker & { was: CompactedLog; is: CompactedLog }) | null {
+  const { broker } = choice as CompactionBroker
   return action === "CleanLog" ? { broker, was: logOf(before, broker), is: logOf(after, broker) } : null
 }
 
@@ -53,7 +53,7 @@ export const replicaProperties: readonly Property<State>[] = [
     broken(before, after, step) {
       const pass = passIn(before, after, step)
       if (pass === null) return null
-      const hasMarker = ({ batches }: Log, offset: number): boolean =>
+      const hasMarker = ({ batches }: CompactedLog, offset: number): boolean =>
         batches.some(({ first, records }) => first === offset && records.length > 0)
       for (const batch of pass.is.batches) {
         const offset = batch.marker ? undefined : markerOf(after.written, batch)?.first
@@ -71,7 +71,8 @@ export const replicaProperties: readonly Property<State>[] = [
       const pass = passIn(before, after, step)
       if (pass === null) return null
       const tail = pass.is.batches.filter(({ first, marker }) => !marker && first < pass.is.dirtyFrom)
-      const isDue = ({ deleteHorizon }: Batch): boolean => deleteHorizon !== undefined && deleteHorizon <= after.now
+      const isDue = ({ deleteHorizon }: KeyedBatch): boolean =>
+        deleteHorizon !== undefined && deleteHorizon <= after.now
       const records = tail.flatMap((batch) => batch.records)
       const [obsolete] = [
         ...records.filter(({ key, offset }) => records.some((one) => one.key === key && one.offset > offset)),

@@ -1,5 +1,5 @@
 import { type System, system } from "../../src/formats/spec/system.ts"
-import { compactionConfig, notesOnPolicy } from "../../src/model/compaction/config.ts"
+import { compactionConfig, listPolicyNotes } from "../../src/model/compaction/config.ts"
 import { compactionSettings } from "../../src/model/compaction/known-settings.ts"
 import { compaction } from "../../src/model/compaction/model.ts"
 import { byNeeds } from "../preconditions/need.ts"
@@ -21,7 +21,7 @@ export const compactionSystem: System = system({
   knownSettings: compactionSettings,
   model: compaction,
   assumes: "Elections are clean, and clients are assumed to be like Java's.",
-  notes: notesOnPolicy,
+  notes: listPolicyNotes,
   promptGroups: ["fetches"],
   storedTraces: compactionFitting,
   sweep: ({ kafka }) => ({

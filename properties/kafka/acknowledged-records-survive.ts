@@ -2,20 +2,20 @@ import { always } from "../../src/engine/index.ts"
 import type { BrokerId } from "../../src/model/broker/index.ts"
 import {
   awaitsRegistration,
+  type CommittedPartition,
   copyOf,
   deletedBelow,
   guaranteedBelow,
   isAfterLosses,
   isSparedByLosses,
   type KafkaCluster,
-  type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
 
 /** The first acknowledged record of a partition that a broker does not have, although it can act as a replica. */
 export function missingRecord(
   state: KafkaCluster,
-  stored: Stored,
+  stored: CommittedPartition,
   broker: BrokerId,
   end = guaranteedBelow(state, stored),
   acknowledged = state.history.acknowledged[stored.partition],

@@ -3,7 +3,7 @@ import { applyStep, initialState, type Model, type Step } from "../../src/engine
 import type { ProduceRequest } from "../../src/model/broker/client/state.ts"
 import type { ClientMessage } from "../../src/model/broker/messages.ts"
 import { clientProcess } from "../../src/model/broker/names.ts"
-import type { Client, DataPlane } from "../../src/model/broker/state.ts"
+import type { DataPlane, KafkaClientState } from "../../src/model/broker/state.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
@@ -44,7 +44,7 @@ interface Produced {
 export function clientEvents(before: DataPlane, { action, choice }: Step, after: DataPlane): readonly Event[] {
   if (action === "DeleteTopic") return deletion(choice as { readonly topic: string })
   return Object.entries(after.clients).flatMap(([name, now]) => {
-    const was = before.clients[name] as Client
+    const was = before.clients[name] as KafkaClientState
     const isSilent = action === "Produce" && (choice as Produced).acks === "0"
     if (isSilent && name === clientProcess((choice as Produced).client))
       return [
@@ -63,7 +63,12 @@ const deletion = ({ topic }: { readonly topic: string }): readonly Event[] => [
 ]
 
 /** The responses to requests that are no longer open. Without a response, nobody knows what became of the request. */
-function answersTo(was: Client, now: Client, process: string, response: ClientMessage | undefined): readonly Event[] {
+function answersTo(
+  was: KafkaClientState,
+  now: KafkaClientState,
+  process: string,
+  response: ClientMessage | undefined,
+): readonly Event[] {
   const { consumer } = was.outstanding
   const error = response?.kind === "ProduceResponse" ? response.error : "NETWORK_EXCEPTION"
   const answers: Event[] = requestsOnlyOf(was, now).map(({ value }) => ({
@@ -82,7 +87,7 @@ function answersTo(was: Client, now: Client, process: string, response: ClientMe
 }
 
 /** The produce requests that a client has open in one state and not in the other. */
-const requestsOnlyOf = (one: Client, other: Client): readonly ProduceRequest[] =>
+const requestsOnlyOf = (one: KafkaClientState, other: KafkaClientState): readonly ProduceRequest[] =>
   one.pipeline.requests.filter(({ value }) => !other.pipeline.requests.some((request) => request.value === value))
 
 function answer(process: string, f: string, error: string | null): Event {
@@ -91,7 +96,7 @@ function answer(process: string, f: string, error: string | null): Event {
   return { process, f, type, error: error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : error }
 }
 
-function requestsOf(was: Client, now: Client, process: string, choice: unknown): readonly Event[] {
+function requestsOf(was: KafkaClientState, now: KafkaClientState, process: string, choice: unknown): readonly Event[] {
   const { consumer } = now.outstanding
   const requests = requestsOnlyOf(now, was).map(({ partition, value }): Event => {
     const batch = now.pipeline.batches.find((one) => one.value === value)

@@ -1,6 +1,12 @@
 import { always } from "../../src/engine/index.ts"
 import type { UnnoticedRead } from "../../src/model/broker/history.ts"
-import { type KafkaCluster, lastLostEpoch, mayBeRewritten, type Stored, storedPartitions } from "./stored-partitions.ts"
+import {
+  type CommittedPartition,
+  type KafkaCluster,
+  lastLostEpoch,
+  mayBeRewritten,
+  storedPartitions,
+} from "./stored-partitions.ts"
 
 /**
  * Records can be lost if an administrator allows an outdated replica to lead. Consumers that have read them must find
@@ -29,7 +35,7 @@ export const consumersNoticeTruncation = always<KafkaCluster>({
  * Whether a data loss has hidden a truncation. Leader epochs reveal lost records too, unless their leader leads again in the same
  * epoch. Then it may use an offset twice, and a consumer that reads from a follower has no reason to ask it.
  */
-function isUndetectable(state: KafkaCluster, stored: Stored, { replaced }: UnnoticedRead): boolean {
+function isUndetectable(state: KafkaCluster, stored: CommittedPartition, { replaced }: UnnoticedRead): boolean {
   if (replaced === undefined) return false
   const epoch = Math.min(...replaced.epochs)
   return mayBeRewritten(state, stored, { epoch }) || (replaced.isAtFollower && epoch <= lastLostEpoch(state, stored))

@@ -1,5 +1,5 @@
 import { type AlwaysNext, alwaysNext, type Sometimes, sometimes, type Where } from "../../src/engine/index.ts"
-import { type Entry, type PartitionName, replicaName } from "../../src/model/broker/index.ts"
+import { type PartitionName, type ReplicaLogEntry, replicaName } from "../../src/model/broker/index.ts"
 import type { KafkaCluster } from "./stored-partitions.ts"
 
 /** The first record that a consumer skips in a step, because it starts at the end of a partition. */
@@ -30,7 +30,7 @@ function unreadRecord(state: KafkaCluster, client: string, partition: PartitionN
 }
 
 /** A consumer may have to skip what transactions have written. */
-const isRecord = (entry: Entry | null): boolean => entry !== null && entry.content === undefined
+const isRecord = (entry: ReplicaLogEntry | null): boolean => entry !== null && entry.content === undefined
 
 /** Every release violates this property with the default of auto.offset.reset, so it is checked only on request. */
 export const consumersSkipNothing: AlwaysNext<KafkaCluster> = alwaysNext({

@@ -2,8 +2,8 @@ import { expect, test } from "vitest"
 import { heal } from "../../src/engine/healing.ts"
 import { changed, initialState, type Step, type Where } from "../../src/engine/index.ts"
 import { recordRead } from "../../src/model/broker/client/read-history.ts"
-import type { Entry } from "../../src/model/broker/index.ts"
-import { afterLoss as committedAfterLoss } from "../../src/model/broker/replica/after-loss.ts"
+import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
+import { findCommitAfterLoss as committedAfterLoss } from "../../src/model/broker/replica/after-loss.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
 import { goOn, threeReplicas } from "../../test/drivers/kraft.ts"
 import { run } from "../../test/drivers/zookeeper.ts"
@@ -21,10 +21,10 @@ import { brokersHeal } from "./unhealed-brokers.ts"
 
 const settled = initialState(threeReplicas())
 const step: Step = { action: "", choice: null }
-const record = (value: number, epoch = 0): Entry => ({ value, epoch, offsetDelta: 0 })
+const record = (value: number, epoch = 0): ReplicaLogEntry => ({ value, epoch, offsetDelta: 0 })
 
 /** Leader 1 and its followers have these committed logs. Earlier, it lost records of epoch 0 from an offset on, and wrote others. */
-const afterLoss = (offset: number, ofLeader: readonly Entry[], ofFollowers = ofLeader): KraftCluster =>
+const afterLoss = (offset: number, ofLeader: readonly ReplicaLogEntry[], ofFollowers = ofLeader): KraftCluster =>
   changed(settled, ({ history, replicas }) => {
     history.atRisk["1/orders-0"] = offset
     history.lostEpochs["1/1/orders-0"] = 0
@@ -34,7 +34,7 @@ const afterLoss = (offset: number, ofLeader: readonly Entry[], ofFollowers = ofL
     Object.assign(replicas["1/orders-0"]?.leadership?.followers ?? {}, { 2: ofFollowers.length })
   })
 
-const stamped = (epoch: number, producerEpoch: number): Entry => ({
+const stamped = (epoch: number, producerEpoch: number): ReplicaLogEntry => ({
   ...record(1, epoch),
   producer: { id: "client1", epoch: producerEpoch, sequence: 0 },
 })

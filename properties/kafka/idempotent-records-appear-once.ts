@@ -1,11 +1,11 @@
 import { always, type Where } from "../../src/engine/index.ts"
-import type { Entry } from "../../src/model/broker/index.ts"
+import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import {
+  type CommittedPartition,
   copyOf,
   guaranteedBelow,
   type KafkaCluster,
   mayBeRewritten,
-  type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -27,7 +27,7 @@ export const idempotentRecordsAppearOnce = always<KafkaCluster>({
   },
 })
 
-function inLeaders(state: KafkaCluster, stored: Stored): Where | null {
+function inLeaders(state: KafkaCluster, stored: CommittedPartition): Where | null {
   for (const broker of stored.replicas) {
     const replica = copyOf(state, stored, broker)
     if (!replica?.leadership || replica.highWatermark < 2) continue
@@ -40,8 +40,8 @@ function inLeaders(state: KafkaCluster, stored: Stored): Where | null {
 /** The first record that is stored twice, or that comes after a later record of the same idempotent producer. */
 function repeatedOrOutOfOrder(
   state: KafkaCluster,
-  stored: Stored,
-  log: readonly (Entry | null)[],
+  stored: CommittedPartition,
+  log: readonly (ReplicaLogEntry | null)[],
   end: number,
 ): Where | null {
   const guaranteed = guaranteedBelow(state, stored)

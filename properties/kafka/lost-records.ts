@@ -2,11 +2,11 @@ import { type Sometimes, sometimes } from "../../src/engine/index.ts"
 import { missingRecord } from "./acknowledged-records-survive.ts"
 import { consumerSkipsRecord } from "./consumers-skip-nothing.ts"
 import {
+  type CommittedPartition,
   copyOf,
   isKraft,
   type KafkaCluster,
   lacksGuarantee,
-  type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -23,7 +23,7 @@ const deletedTopicReturns = sometimes<KafkaCluster>({
  * Whether the leader of a partition lacks a record that was acknowledged with acks=all, or with acks=1. A broker that has
  * just restarted does not lead yet, and another one that has the record may replace it.
  */
-function isLost(state: KafkaCluster, stored: Stored, acks: "all" | "1"): boolean {
+function isLost(state: KafkaCluster, stored: CommittedPartition, acks: "all" | "1"): boolean {
   const { acknowledged, acknowledgedByLeader = {} } = state.history
   const records = (acks === "all" ? acknowledged : acknowledgedByLeader)[stored.partition] ?? []
   const end = Number.POSITIVE_INFINITY

@@ -3,8 +3,8 @@ import { changed, type Model, type Step } from "../../src/engine/index.ts"
 import { enabledOf, take } from "../../src/engine/walk.ts"
 import {
   type BrokerId,
-  type Client,
   clientProcess,
+  type KafkaClientState,
   newClient,
   type PartitionName,
   replicaName,
@@ -91,7 +91,7 @@ export function startClient<S extends KafkaCluster>(
 }
 
 interface Changeable {
-  readonly clients: Record<string, Client>
+  readonly clients: Record<string, KafkaClientState>
   readonly budgets: { records: number }
   readonly clientChannels: Record<string, readonly unknown[]>
 }

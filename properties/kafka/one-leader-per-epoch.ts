@@ -1,6 +1,6 @@
 import { always, type Where } from "../../src/engine/index.ts"
 import type { BrokerId } from "../../src/model/broker/index.ts"
-import { copyOf, type KafkaCluster, type Stored, storedPartitions, upBrokers } from "./stored-partitions.ts"
+import { type CommittedPartition, copyOf, type KafkaCluster, storedPartitions, upBrokers } from "./stored-partitions.ts"
 
 /**
  * Two brokers may both believe to be the leader, but in different epochs. In the stored epoch only the stored leader
@@ -20,7 +20,7 @@ export const oneLeaderPerEpoch = always<KafkaCluster>({
   },
 })
 
-function secondLeader(state: KafkaCluster, stored: Stored, up: readonly BrokerId[]): Where | null {
+function secondLeader(state: KafkaCluster, stored: CommittedPartition, up: readonly BrokerId[]): Where | null {
   const leaders = new Map<number, number>(stored.leader === null ? [] : [[stored.leaderEpoch, stored.leader]])
   for (const broker of up) {
     const replica = copyOf(state, stored, broker)

@@ -1,12 +1,12 @@
 import { type Always, always, type Where } from "../../src/engine/index.ts"
-import type { Entry, Replica } from "../../src/model/broker/index.ts"
+import type { Replica, ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import {
+  type CommittedPartition,
   copyOf,
   guaranteedBelow,
   type KafkaCluster,
   mayBeRewritten,
-  type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -32,8 +32,8 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
 })
 
 /** The first record that comes after a later one. A second copy does not count, even if retention has deleted the first. */
-function overtaken(state: KafkaCluster, stored: Stored, { log, highWatermark }: Replica): Where | null {
-  const seen: Entry[] = []
+function overtaken(state: KafkaCluster, stored: CommittedPartition, { log, highWatermark }: Replica): Where | null {
+  const seen: ReplicaLogEntry[] = []
   for (const [offset, entry] of log.slice(0, highWatermark).entries()) {
     if (entry === null || entry.content !== undefined || seen.some(({ value }) => value === entry.value)) continue
     const isAtRisk = offset >= guaranteedBelow(state, stored)
@@ -51,7 +51,12 @@ function overtaken(state: KafkaCluster, stored: Stored, { log, highWatermark }: 
  * After a loss, the retry of a lost record looks like its first copy. Sequence numbers order records only within a producer epoch,
  * and a log may mix lost records with their replacements.
  */
-const mayOvertake = (state: KafkaCluster, stored: Stored, first: Entry, second: Entry): boolean =>
+const mayOvertake = (
+  state: KafkaCluster,
+  stored: CommittedPartition,
+  first: ReplicaLogEntry,
+  second: ReplicaLogEntry,
+): boolean =>
   state.history.lostRecords?.includes(second.value) ||
   first.producer?.epoch !== second.producer?.epoch ||
   mayBeRewritten(state, stored, first)

@@ -1,12 +1,12 @@
 import { always, alwaysNext } from "../../src/engine/index.ts"
 import { type BrokerId, type Replica, startsSecondProcess } from "../../src/model/broker/index.ts"
 import {
+  type CommittedPartition,
   copyOf,
   guaranteedBelow,
   isSameEntry,
   type KafkaCluster,
   mayBeRewritten,
-  type Stored,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -51,7 +51,7 @@ interface Copy {
 }
 
 /** The offset below which two replicas must agree, up to their high watermarks. */
-function agreedBelow(state: KafkaCluster, stored: Stored, a: Copy, b: Copy): number {
+function agreedBelow(state: KafkaCluster, stored: CommittedPartition, a: Copy, b: Copy): number {
   const guaranteed = guaranteedBelow(state, stored)
   if (guaranteed === Number.POSITIVE_INFINITY) return guaranteed
   return Math.max(guaranteed, fetchedBelow(a.replica, b), fetchedBelow(b.replica, a))
@@ -62,7 +62,13 @@ const fetchedBelow = ({ leadership, leaderEpoch }: Replica, { broker, replica }:
   leaderEpoch === replica.leaderEpoch ? (leadership?.followers[broker] ?? 0) : 0
 
 /** The first offset below a limit and both high watermarks at which two replicas have different records. */
-function disagreement(state: KafkaCluster, stored: Stored, a: Replica, b: Replica, limit: number): number | null {
+function disagreement(
+  state: KafkaCluster,
+  stored: CommittedPartition,
+  a: Replica,
+  b: Replica,
+  limit: number,
+): number | null {
   const end = Math.min(a.highWatermark, b.highWatermark, limit)
   for (let offset = Math.max(a.logStart, b.logStart); offset < end; offset += 1) {
     if (isSameEntry(a.log[offset], b.log[offset])) continue

@@ -1,5 +1,5 @@
 import { always, type Where } from "../../src/engine/index.ts"
-import type { Entry } from "../../src/model/broker/index.ts"
+import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import { copyOf, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
 
 /** This holds even after records were lost: the refusal of the next batch is how a producer learns of that. */
@@ -18,8 +18,8 @@ export const sequencesHaveNoGaps = always<KafkaCluster>({
   },
 })
 
-function gapIn(log: readonly (Entry | null)[]): Where | null {
-  const lastOf = new Map<string, Entry["producer"]>()
+function gapIn(log: readonly (ReplicaLogEntry | null)[]): Where | null {
+  const lastOf = new Map<string, ReplicaLogEntry["producer"]>()
   for (const entry of log) {
     if (entry?.producer === undefined) continue
     const { id, epoch, sequence } = entry.producer

@@ -1,18 +1,18 @@
 import { sameData } from "../../src/engine/data.ts"
 import { derived } from "../../src/engine/derived.ts"
-import type { AfterLoss } from "../../src/model/broker/history.ts"
+import type { CommitAfterLoss } from "../../src/model/broker/history.ts"
 import {
   type BrokerId,
+  type CommittedPartition,
   type Replica,
   replicaName,
-  type Stored,
   type StoredMetadata,
 } from "../../src/model/broker/index.ts"
 import { type KraftCluster, metadataInLog } from "../../src/model/kraft/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { metadataInZooKeeper } from "../../src/model/zk-mode/index.ts"
 
-export type { Stored } from "../../src/model/broker/index.ts"
+export type { CommittedPartition } from "../../src/model/broker/index.ts"
 
 /** A cluster of brokers, with ZooKeeper or with KRaft. */
 export type KafkaCluster = ClusterState | KraftCluster
@@ -31,12 +31,14 @@ export const hasSameMetadata = (before: KafkaCluster, after: KafkaCluster): bool
     : before.servers === after.servers
 
 /** The partitions that have a committed state. */
-export const storedPartitions = derived((state: KafkaCluster): readonly Stored[] => storedMetadata(state).partitions)
+export const storedPartitions = derived(
+  (state: KafkaCluster): readonly CommittedPartition[] => storedMetadata(state).partitions,
+)
 
 /** A broker's replica of a partition. Null if it has none, or only one from a deleted topic of the same name. */
 export function copyOf(
   state: KafkaCluster,
-  { partition, topicId }: Pick<Stored, "partition" | "topicId">,
+  { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
   broker: BrokerId,
 ): Replica | null {
   const replica = state.replicas[replicaName(broker, partition)] ?? null
@@ -53,11 +55,13 @@ export const isSameEntry = (a: Kept, b: Kept): boolean =>
  * The offset from which Kafka guarantees nothing about the records of a partition. It is where a member of the ISR has
  * lost data, or 0 if the topic is being deleted.
  */
-export const guaranteedBelow = ({ history }: KafkaCluster, { partition, topicId, isBeingDeleted }: Stored): number =>
-  isBeingDeleted ? 0 : (history.atRisk[`${topicId}/${partition}`] ?? Number.POSITIVE_INFINITY)
+export const guaranteedBelow = (
+  { history }: KafkaCluster,
+  { partition, topicId, isBeingDeleted }: CommittedPartition,
+): number => (isBeingDeleted ? 0 : (history.atRisk[`${topicId}/${partition}`] ?? Number.POSITIVE_INFINITY))
 
 /** Whether Kafka guarantees nothing about some records of a partition. */
-export const lacksGuarantee = (state: KafkaCluster, stored: Stored): boolean =>
+export const lacksGuarantee = (state: KafkaCluster, stored: CommittedPartition): boolean =>
   guaranteedBelow(state, stored) !== Number.POSITIVE_INFINITY
 
 /**
@@ -66,13 +70,13 @@ export const lacksGuarantee = (state: KafkaCluster, stored: Stored): boolean =>
  */
 const isRewritten = (
   { history }: KafkaCluster,
-  { partition, topicId }: Pick<Stored, "partition" | "topicId">,
+  { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
 ): boolean => history.rewritten.includes(`${topicId}/${partition}`)
 
 /** The last leader epoch in any log of a partition that has lost data, or -1. No disk has lost a record of a later epoch. */
 export function lastLostEpoch(
   { history }: KafkaCluster,
-  { partition, topicId }: Pick<Stored, "partition" | "topicId">,
+  { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
 ): number {
   const losses = Object.entries(history.lostEpochs).filter(([key]) => key.endsWith(`/${topicId}/${partition}`))
   return Math.max(-1, ...losses.map(([, epoch]) => epoch))
@@ -82,8 +86,11 @@ export function lastLostEpoch(
  * Whether a record was committed in a later epoch than any that a disk has lost, so that no loss explains its absence. Within the lost
  * epoch, a leader may commit a record because of a fetch from before the loss.
  */
-export const isAfterLosses = (state: KafkaCluster, stored: Stored, { committedEpoch }: AfterLoss): boolean =>
-  committedEpoch !== undefined && !stored.isBeingDeleted && committedEpoch > lastLostEpoch(state, stored)
+export const isAfterLosses = (
+  state: KafkaCluster,
+  stored: CommittedPartition,
+  { committedEpoch }: CommitAfterLoss,
+): boolean => committedEpoch !== undefined && !stored.isBeingDeleted && committedEpoch > lastLostEpoch(state, stored)
 
 /**
  * Whether a record is from the current epoch, and neither this broker nor the leader has lost records of that epoch. Another
@@ -91,9 +98,9 @@ export const isAfterLosses = (state: KafkaCluster, stored: Stored, { committedEp
  */
 export const isSparedByLosses = (
   state: KafkaCluster,
-  stored: Stored,
+  stored: CommittedPartition,
   broker: BrokerId,
-  { committedEpoch }: AfterLoss,
+  { committedEpoch }: CommitAfterLoss,
 ): boolean =>
   committedEpoch === stored.leaderEpoch &&
   !stored.isBeingDeleted &&
@@ -103,14 +110,14 @@ export const isSparedByLosses = (
   )
 
 /** Whether no data loss explains that the current leader lacks a committed record. */
-export const mustStayAtLeader = (state: KafkaCluster, stored: Stored, record: AfterLoss): boolean =>
+export const mustStayAtLeader = (state: KafkaCluster, stored: CommittedPartition, record: CommitAfterLoss): boolean =>
   isAfterLosses(state, stored, record) ||
   (stored.leader !== null && isSparedByLosses(state, stored, stored.leader, record))
 
 /** Whether an entry is from an epoch in which a leader may have used an offset twice. Later epochs are not affected. */
 export const mayBeRewritten = (
   state: KafkaCluster,
-  stored: Pick<Stored, "partition" | "topicId">,
+  stored: Pick<CommittedPartition, "partition" | "topicId">,
   entry: { readonly epoch: number } | null | undefined,
 ): boolean => isRewritten(state, stored) && (entry?.epoch ?? -1) <= lastLostEpoch(state, stored)
 
@@ -118,7 +125,7 @@ export const mayBeRewritten = (
  * Whether a broker has lost data of a partition, and the KRaft controller has not committed its restart yet. It serves nothing
  * until then, and its registration ends its leaderships and its eligibility.
  */
-export function awaitsRegistration(state: KafkaCluster, stored: Stored, broker: BrokerId): boolean {
+export function awaitsRegistration(state: KafkaCluster, stored: CommittedPartition, broker: BrokerId): boolean {
   if (!state.history.lossy.includes(broker) || !isKraft(state)) return false
   const hasLostRecords = state.history.lostEpochs[`${broker}/${stored.topicId}/${stored.partition}`] !== undefined
   // A second process starts without the replica, while the first one may still acknowledge records.
@@ -131,7 +138,7 @@ export function awaitsRegistration(state: KafkaCluster, stored: Stored, broker: 
  * The offset below which a broker may lack records because they were deleted on purpose. New records can reuse lost offsets, so
  * there only the broker's own log start offset shows a deletion.
  */
-export function deletedBelow(state: KafkaCluster, stored: Stored, broker: BrokerId | null): number {
+export function deletedBelow(state: KafkaCluster, stored: CommittedPartition, broker: BrokerId | null): number {
   const deleted = state.history.deletedBelow[`${stored.topicId}/${stored.partition}`] ?? 0
   const guaranteed = guaranteedBelow(state, stored)
   if (deleted <= guaranteed || broker === null) return deleted
@@ -146,11 +153,13 @@ export const upBrokers = derived(({ brokers }: KafkaCluster): readonly BrokerId[
 )
 
 /** The running brokers, without those whose disk with the partition has failed. */
-export const brokersWithDisk = (state: KafkaCluster, { partition }: Pick<Stored, "partition">): BrokerId[] =>
-  upBrokers(state).filter((broker) => state.replicas[replicaName(broker, partition)]?.isOffline !== true)
+export const brokersWithDisk = (
+  state: KafkaCluster,
+  { partition }: Pick<CommittedPartition, "partition">,
+): BrokerId[] => upBrokers(state).filter((broker) => state.replicas[replicaName(broker, partition)]?.isOffline !== true)
 
 /** Whether no running broker leads a partition, although all its replicas run with working disks and nobody deletes it. */
-export function lacksOnlyALeader(state: KafkaCluster, stored: Stored): boolean {
+export function lacksOnlyALeader(state: KafkaCluster, stored: CommittedPartition): boolean {
   const { leader, replicas, isBeingDeleted } = stored
   const up = brokersWithDisk(state, stored)
   if (isBeingDeleted || !replicas.every((broker) => up.includes(broker))) return false

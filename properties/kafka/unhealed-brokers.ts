@@ -1,5 +1,5 @@
 import { type AfterHealing, afterHealing, type Where } from "../../src/engine/index.ts"
-import { type BrokerId, type Stored, topicOf } from "../../src/model/broker/index.ts"
+import { type BrokerId, type CommittedPartition, topicOf } from "../../src/model/broker/index.ts"
 import {
   brokersWithDisk,
   copyOf,
@@ -57,7 +57,7 @@ export const brokersHeal: readonly AfterHealing<KafkaCluster>[] = [
 ]
 
 /** Checks each partition, except those of topics that are being deleted. */
-function inAnyPartition(broken: (state: KafkaCluster, stored: Stored) => Where | null) {
+function inAnyPartition(broken: (state: KafkaCluster, stored: CommittedPartition) => Where | null) {
   return (state: KafkaCluster): Where | null => {
     for (const stored of storedPartitions(state)) {
       const where = stored.isBeingDeleted ? null : broken(state, stored)
@@ -73,7 +73,7 @@ function unregisteredBroker(state: KafkaCluster): Where | null {
   return missing === undefined ? null : { what: "a broker is not registered", broker: missing }
 }
 
-function missingLeader(state: KafkaCluster, stored: Stored): Where | null {
+function missingLeader(state: KafkaCluster, stored: CommittedPartition): Where | null {
   const { partition, leader, isr, replicas } = stored
   const up = brokersWithDisk(state, stored)
   if (leader === null || !up.includes(leader)) {
@@ -87,7 +87,7 @@ function missingLeader(state: KafkaCluster, stored: Stored): Where | null {
     : null
 }
 
-function replicaOutOfSync(state: KafkaCluster, stored: Stored): Where | null {
+function replicaOutOfSync(state: KafkaCluster, stored: CommittedPartition): Where | null {
   const { partition, leader, isr, replicas } = stored
   const up = brokersWithDisk(state, stored)
   if (leader === null || !up.includes(leader)) return null
@@ -98,20 +98,20 @@ function replicaOutOfSync(state: KafkaCluster, stored: Stored): Where | null {
 }
 
 /** The reassignment of a partition that is still running, as the location of a violation. */
-export function openReassignment({ partition, replicas, target, adding }: Stored): Where | null {
+export function openReassignment({ partition, replicas, target, adding }: CommittedPartition): Where | null {
   const what = "a reassignment left unfinished"
   if (replicas.length > target.length) return { what, partition, replicas, target }
   return adding === undefined ? null : { what, partition, replicas, target, adding }
 }
 
-function unfinishedReassignment(state: KafkaCluster, stored: Stored): Where | null {
+function unfinishedReassignment(state: KafkaCluster, stored: CommittedPartition): Where | null {
   const where = openReassignment(stored)
   if (where === null || stored.leader === null) return null
   const up = brokersWithDisk(state, stored)
   return [stored.leader, ...stored.target].every((broker) => up.includes(broker)) ? where : null
 }
 
-function strayReplica(state: KafkaCluster, stored: Stored): Where | null {
+function strayReplica(state: KafkaCluster, stored: CommittedPartition): Where | null {
   const { partition, replicas } = stored
   const broker = upBrokers(state).find((one) => {
     const copy = replicas.includes(one) ? null : copyOf(state, stored, one)
@@ -121,7 +121,7 @@ function strayReplica(state: KafkaCluster, stored: Stored): Where | null {
 }
 
 /** Whether the ISR is too small for the high watermark to advance. */
-function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: Stored): boolean {
+function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: CommittedPartition): boolean {
   const { minInsyncReplicas = 1 } = storedMetadata(state).topics[topicOf(partition)] ?? {}
   return isr.length < Math.min(minInsyncReplicas, replicas.length)
 }
@@ -131,7 +131,7 @@ function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: Stored
  * leader. If a leader has lost records and appends others in the same epoch, nothing distinguishes the two, and the
  * logs can differ in the records up to that epoch.
  */
-function isInSync(state: KafkaCluster, stored: Stored, leader: BrokerId, broker: BrokerId): boolean {
+function isInSync(state: KafkaCluster, stored: CommittedPartition, leader: BrokerId, broker: BrokerId): boolean {
   const replica = copyOf(state, stored, broker)
   const leaderReplica = copyOf(state, stored, leader)
   if (!replica || !leaderReplica || !stored.isr.includes(broker) || replica.leaderEpoch !== stored.leaderEpoch)

@@ -1,9 +1,9 @@
-import type { KraftCluster, Metadata } from "../../src/model/kraft/index.ts"
+import type { KraftCluster, MetadataImage } from "../../src/model/kraft/index.ts"
 
 /** The newest metadata before and after a step. */
 export interface Appended {
-  readonly was: Metadata
-  readonly is: Metadata
+  readonly was: MetadataImage
+  readonly is: MetadataImage
 }
 
 /**

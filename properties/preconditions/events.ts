@@ -1,4 +1,4 @@
-import type { Sites } from "../../src/model/network/sites.ts"
+import type { SitesConfig } from "../../src/model/network/sites.ts"
 
 /** The faults and requests that a configuration allows, by the names of their budgets. */
 export interface Events {
@@ -12,7 +12,7 @@ export interface Events {
 
 interface Budgeted {
   readonly budgets: Readonly<Record<string, number | undefined>>
-  readonly sites?: Sites
+  readonly sites?: SitesConfig
 }
 
 const crashBudgets = { broker: "brokerCrashes", zk: "serverCrashes", controller: "controllerCrashes" } as const

@@ -3,7 +3,7 @@ import { heal } from "../../src/engine/healing.ts"
 import { applyStep, initialState, type Model, type Step } from "../../src/engine/index.ts"
 import type { FinerStep } from "../../src/engine/story.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
-import { those } from "../../src/model/story-parts.ts"
+import { selectWhere } from "../../src/model/story-parts.ts"
 import { callOf } from "../../src/model/transactions/calls.ts"
 import { offsetsLog } from "../../src/model/transactions/entries.ts"
 import { committedOffset } from "../../src/model/transactions/group/offsets-log.ts"
@@ -122,7 +122,7 @@ function transactionEvents(producer: ProducerNumber, before: Transactional, afte
     const hadSucceeded = was?.hasSucceeded ?? false
     const fails = after.producers[producer]?.status === "failed" && before.producers[producer]?.transaction
     const error = after.history.producerErrors[producer]
-    return those(
+    return selectWhere(
       [was === undefined, { f: "begin", type: "ok" }],
       [called !== null && called !== is.called, { f: called, type: "fail", error }],
       [called !== is.called, { f: is.called, type: "invoke" }],

@@ -1,6 +1,6 @@
 import { replicaName } from "../../src/model/broker/names.ts"
 import { QuorateError } from "../../src/support/errors.ts"
-import { copyOf, type KafkaCluster, type Stored, storedPartitions } from "../kafka/stored-partitions.ts"
+import { type CommittedPartition, copyOf, type KafkaCluster, storedPartitions } from "../kafka/stored-partitions.ts"
 
 /** A record at its offset. Producers number their records from 1, so `value` identifies one. */
 export interface RecordView {
@@ -60,9 +60,10 @@ export function acknowledgedRecords(state: KafkaCluster, partition: string): rea
 }
 
 /** Throws for a partition that can never exist, because a property about it would always hold. */
-function findPartition(state: KafkaCluster, name: string): Stored | undefined {
+function findPartition(state: KafkaCluster, name: string): CommittedPartition | undefined {
   const stored = storedPartitions(state).find(({ partition }) => partition === name)
-  if (stored !== undefined || state.replicas[replicaName(1, name as Stored["partition"])] !== undefined) return stored
+  if (stored !== undefined || state.replicas[replicaName(1, name as CommittedPartition["partition"])] !== undefined)
+    return stored
   throw new QuorateError(
     "USAGE",
     `expected a partition of this cluster, found ${JSON.stringify(name)}. Take its name, TOPIC-NUMBER, from partitionsOf(state)`,

@@ -1,7 +1,7 @@
 import { changed, exhaustive } from "../../src/engine/index.ts"
 import type { Model } from "../../src/engine/model.ts"
 import { always } from "../../src/engine/property.ts"
-import { deliver, type Prompt, withPrompt } from "../../src/model/network/prompt.ts"
+import { deliver, type PromptAction, withPrompt } from "../../src/model/network/prompt.ts"
 import {
   authoritativeTree,
   type Ensemble,
@@ -32,7 +32,7 @@ function survives(size: number, zookeeper: ZooKeeperBehaviour, serverCrashes: nu
   const { actions, ...rest } = zooKeeper(zooKeeperConfig.parse({ servers: size, clients: 0, zookeeper, budgets }))
   const prompt = actions
     .filter(({ name }) => zookeeper.grain !== "atomic" && [...packetActions, ...threadActions].includes(name))
-    .map((action): Prompt<ZooKeeperState> => ({ action, carriers: null }))
+    .map((action): PromptAction<ZooKeeperState> => ({ action, carriers: null }))
   const left = withPrompt(actions, prompt).filter(({ kind }) => kind === "protocol" || kind === "fault")
   const ensemble = { servers: size, clients: [], behaviour: zookeeper }
   return exhaustive({ ...rest, actions: left }, [restsCommitting(left, prompt, ensemble)]).verdict === "holds"
@@ -41,7 +41,7 @@ function survives(size: number, zookeeper: ZooKeeperBehaviour, serverCrashes: nu
 /** This checks states in which nothing more can happen. */
 const restsCommitting = (
   actions: Model<ZooKeeperState>["actions"],
-  prompt: readonly Prompt<ZooKeeperState>[],
+  prompt: readonly PromptAction<ZooKeeperState>[],
   ensemble: Ensemble,
 ) =>
   always<ZooKeeperState>({
@@ -52,7 +52,7 @@ const restsCommitting = (
   })
 
 /** Whether a write is committed. */
-function commits(state: ZooKeeperState, prompt: readonly Prompt<ZooKeeperState>[], ensemble: Ensemble): boolean {
+function commits(state: ZooKeeperState, prompt: readonly PromptAction<ZooKeeperState>[], ensemble: Ensemble): boolean {
   const after = changed(state, (draft) => {
     writeThroughLeader(draft, ensemble, null, { op: "setData", path: "/", data: "written", version: -1 })
     deliver<ZooKeeperState>(draft, prompt)

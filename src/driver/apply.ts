@@ -2,20 +2,20 @@ import { frozen } from "../engine/data.ts"
 import { isEnabled, stepsOf, take } from "../engine/walk.ts"
 import { type BrokerId, brokerProcess } from "../model/broker/index.ts"
 import { controllerProcess } from "../model/kraft/names.ts"
-import { ends, type ProcessName } from "../model/network/state.ts"
+import { type ProcessName, splitLink } from "../model/network/state.ts"
 import { invariant } from "../support/errors.ts"
-import type { Driver, Situation } from "./driver.ts"
+import type { ClusterDriver, DriverState } from "./driver.ts"
 
 /**
  * Takes the first possible step of an action whose choice has these values. Undefined where there is none: the cluster
  * rejects it, or it has happened already.
  */
 export function applyEvent(
-  { model }: Driver,
-  situation: Situation,
+  { model }: ClusterDriver,
+  situation: DriverState,
   action: string,
   wanted: Readonly<Record<string, unknown>>,
-): Situation | undefined {
+): DriverState | undefined {
   const definition = model.actions.find(({ name }) => name === action)
   invariant(definition, `no action ${action}`)
   const { state } = situation
@@ -28,10 +28,10 @@ export function applyEvent(
 }
 
 /** Cuts links in both directions. The action `CutLink` would need a step for each. */
-export function withCuts(situation: Situation, isCut: (a: ProcessName, b: ProcessName) => boolean): Situation {
+export function withCuts(situation: DriverState, isCut: (a: ProcessName, b: ProcessName) => boolean): DriverState {
   const { state } = situation
   const links = Object.entries(state.links).map(([link, works]) => {
-    const { from, to } = ends(link)
+    const { from, to } = splitLink(link)
     return [link, works && !isCut(from, to) && !isCut(to, from)]
   })
   return { ...situation, state: frozen({ ...state, links: Object.fromEntries(links) }) }
@@ -39,11 +39,11 @@ export function withCuts(situation: Situation, isCut: (a: ProcessName, b: Proces
 
 /** Brokers and ZooKeeper servers fail in the same moment. The cluster has not noticed it yet. */
 export function crash(
-  driver: Driver,
-  situation: Situation,
+  driver: ClusterDriver,
+  situation: DriverState,
   brokers: readonly BrokerId[],
   servers: readonly number[] = [],
-): Situation {
+): DriverState {
   let now = situation
   for (const broker of brokers) now = applyEvent(driver, now, "CrashBroker", { broker }) ?? now
   for (const server of servers) now = applyEvent(driver, now, "CrashServer", { server }) ?? now
@@ -51,22 +51,25 @@ export function crash(
 }
 
 /** How a broker comes back: with all that was on its disk, with an empty disk, or without the last record of each log. */
-const returns = {
+const restartActions = {
   whole: "RestartBroker",
   withoutDisk: "RestartBrokerWithoutDisk",
   withoutTail: "RestartBrokerWithoutTail",
 } as const
 
 /** Brokers that are down start again. A broker without records has nothing to lose. */
-export function startAgain(
-  driver: Driver,
-  situation: Situation,
+export function restartBrokers(
+  driver: ClusterDriver,
+  situation: DriverState,
   brokers: readonly BrokerId[],
-  how: keyof typeof returns = "whole",
-): Situation {
+  how: keyof typeof restartActions = "whole",
+): DriverState {
   let now = situation
   for (const broker of brokers)
-    now = applyEvent(driver, now, returns[how], { broker }) ?? applyEvent(driver, now, returns.whole, { broker }) ?? now
+    now =
+      applyEvent(driver, now, restartActions[how], { broker }) ??
+      applyEvent(driver, now, restartActions.whole, { broker }) ??
+      now
   return now
 }
 
@@ -80,7 +83,7 @@ export function startAgain(
  */
 export type QuorumChange = "none" | "failover" | "lost" | "back"
 
-export function withQuorum(driver: Driver, situation: Situation, change: QuorumChange): Situation {
+export function withQuorum(driver: ClusterDriver, situation: DriverState, change: QuorumChange): DriverState {
   if (change === "none" || driver.hasZooKeeper) return situation
   if (change === "failover") return applyEvent(driver, situation, "ChangeController", {}) ?? situation
   const links = driver.brokers.flatMap((broker) => [
@@ -88,7 +91,7 @@ export function withQuorum(driver: Driver, situation: Situation, change: QuorumC
     { from: controllerProcess, to: brokerProcess(broker) },
   ])
   const action = change === "lost" ? "CutLink" : "HealLink"
-  let now: Situation = { ...situation, hasQuorum: change === "back" }
+  let now: DriverState = { ...situation, hasQuorum: change === "back" }
   for (const link of links) now = applyEvent(driver, now, action, link) ?? now
   return now
 }

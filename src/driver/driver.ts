@@ -6,23 +6,23 @@ import { upTo } from "../model/up-to.ts"
  * A model of a cluster that is driven from outside, and not searched. Its user chooses each event with `applyEvent`, and `settle` then
  * runs the protocol along one fair schedule. Both return a new `DriverState`, so a user can go back to any earlier one.
  */
-export interface Driver {
+export interface ClusterDriver {
   readonly brokers: readonly BrokerId[]
   readonly hasZooKeeper: boolean
   /** The cluster before anything has failed. */
-  readonly atRest: Situation
+  readonly atRest: DriverState
   readonly config: object
   readonly model: Model<DataPlane>
   /** Finds the metadata that is committed. */
   readonly metadata: (state: DataPlane) => StoredMetadata
 }
 
-export interface Mode {
+export interface DriverMode {
   readonly kind: "kraft" | "zookeeper"
 }
 
 /** A state of the cluster, with what the model does not record. */
-export interface Situation {
+export interface DriverState {
   readonly state: DataPlane
   /** Whether the controllers can commit anything. The model has all of them as one process. */
   readonly hasQuorum: boolean
@@ -31,23 +31,23 @@ export interface Situation {
   /** The numbers of the records that were acknowledged with acks=1. */
   readonly early: readonly number[]
   /** How the cluster got here. Null before anything has happened. */
-  readonly trail: Trail | null
+  readonly trail: StepHistory | null
 }
 
 /** Some steps of the model, and what came before them. */
-export interface Trail {
+export interface StepHistory {
   readonly from: DataPlane
   readonly steps: readonly EnabledStep<DataPlane>[]
-  readonly before: Trail | null
+  readonly before: StepHistory | null
 }
 
 /** The one place where the type of a state is hidden. Events need only what every cluster has. */
 export function newDriver<C extends object, S extends DataPlane>(
-  modelled: { readonly replicationFactor: number; readonly metadata: Mode },
+  modelled: { readonly replicationFactor: number; readonly metadata: DriverMode },
   config: C,
   modelOf: (config: C) => Model<S>,
   metadata: (state: S) => StoredMetadata,
-): Driver {
+): ClusterDriver {
   const model = modelOf(config)
   return {
     brokers: upTo(modelled.replicationFactor),
@@ -55,6 +55,6 @@ export function newDriver<C extends object, S extends DataPlane>(
     atRest: { state: initialState(model), hasQuorum: true, lagging: [], early: [], trail: null },
     config,
     model: model as unknown as Model<DataPlane>,
-    metadata: metadata as unknown as Driver["metadata"],
+    metadata: metadata as unknown as ClusterDriver["metadata"],
   }
 }

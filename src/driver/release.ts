@@ -6,17 +6,17 @@ import type { System } from "../formats/spec/system.ts"
 import { cached } from "../support/collections.ts"
 import { invariant } from "../support/errors.ts"
 import { packageRoot } from "../support/package-root.ts"
-import type { Mode } from "./driver.ts"
+import type { DriverMode } from "./driver.ts"
 
 /** The versions whose rules apply, by the names of their profiles. Without one, it is the current rules. */
-export interface Profiles {
+export interface ReleaseProfiles {
   readonly kafka?: string
   readonly zookeeper?: string
 }
 
 type SystemName = "cluster" | "kraft" | "zookeeper" | "consumer-groups" | "compaction"
 
-export function systemCalled(name: SystemName): System {
+export function findBuiltInSystem(name: SystemName): System {
   const system = systems.find((one) => one.name === name)
   invariant(system, `no system ${name}`)
   return system
@@ -25,12 +25,12 @@ export function systemCalled(name: SystemName): System {
 const profiles = new Map<string, Named | string>()
 
 /** The profile of a release, or why there is none. */
-export const profileOf = (system: SystemName, release: string): Named | string =>
-  cached(profiles, `${system} ${release}`, () => profileFor(packageRoot, release, systemCalled(system), systems))
+export const findReleaseProfile = (system: SystemName, release: string): Named | string =>
+  cached(profiles, `${system} ${release}`, () => profileFor(packageRoot, release, findBuiltInSystem(system), systems))
 
-function rulesOf(system: SystemName, name: string | undefined): readonly Override[] {
+function readProfileOverrides(system: SystemName, name: string | undefined): readonly Override[] {
   if (name === undefined) return []
-  const found = profileOf(system, name)
+  const found = findReleaseProfile(system, name)
   invariant(typeof found !== "string", `no profile ${name}`)
   return Object.entries(found.profile.choices).map(([id, { is }]) => ({ text: id, path: id.split("."), value: is }))
 }
@@ -38,18 +38,20 @@ function rulesOf(system: SystemName, name: string | undefined): readonly Overrid
 const isUnclean = ({ path }: Override): boolean => path.join(".") === "kafka.uncleanElection"
 
 /** `unclean.leader.election.enable` where nobody sets it. It was true until Kafka 0.11. */
-export const uncleanByDefault = ({ kafka }: Profiles, { kind }: Mode): boolean =>
-  rulesOf(kind === "kraft" ? "kraft" : "cluster", kafka).some((rule) => isUnclean(rule) && rule.value === "on")
+export const isUncleanByDefault = ({ kafka }: ReleaseProfiles, { kind }: DriverMode): boolean =>
+  readProfileOverrides(kind === "kraft" ? "kraft" : "cluster", kafka).some(
+    (rule) => isUnclean(rule) && rule.value === "on",
+  )
 
 /** A configuration of the model with the rules of the versions that a cluster runs. */
-export function withRulesOf<C>(
-  { profiles = {}, metadata }: { readonly profiles?: Profiles; readonly metadata: Mode },
+export function withReleaseRules<C>(
+  { profiles = {}, metadata }: { readonly profiles?: ReleaseProfiles; readonly metadata: DriverMode },
   config: C,
 ): C {
   const system = metadata.kind === "kraft" ? "kraft" : "cluster"
-  const ofEnsemble = metadata.kind === "kraft" ? [] : rulesOf("zookeeper", profiles.zookeeper)
-  const ofKafka = rulesOf(system, profiles.kafka).filter(
-    (rule) => !isUnclean(rule) && !isSwitchedOff(systemCalled(system), config, rule.path),
+  const ofEnsemble = metadata.kind === "kraft" ? [] : readProfileOverrides("zookeeper", profiles.zookeeper)
+  const ofKafka = readProfileOverrides(system, profiles.kafka).filter(
+    (rule) => !isUnclean(rule) && !isSwitchedOff(findBuiltInSystem(system), config, rule.path),
   )
-  return override(systemCalled(system), config, [...ofKafka, ...ofEnsemble]) as C
+  return override(findBuiltInSystem(system), config, [...ofKafka, ...ofEnsemble]) as C
 }

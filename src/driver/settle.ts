@@ -1,10 +1,10 @@
 import { runFairly } from "../engine/healing.ts"
 import type { EnabledStep } from "../engine/index.ts"
 import { type DataPlane, withExpiredMetadata } from "../model/broker/index.ts"
-import type { Driver, Situation } from "./driver.ts"
+import type { ClusterDriver, DriverState } from "./driver.ts"
 
 /** Which steps `settle` may take, and when it stops. */
-export interface Settling {
+export interface SettleOptions {
   readonly until?: (state: DataPlane) => boolean
   /** Whether consumers read. Off by default, because a cluster settles faster without them. */
   readonly reads?: boolean
@@ -30,9 +30,9 @@ const readingStepsMax = 100
 const needsQuorum = ["CommitMetadata", "ExpireLostSession", "HandleAlterPartition", "ElectPeriodically"]
 
 /** The cluster continues on its own along one fair schedule, until it is at rest. */
-export function settle(driver: Driver, situation: Situation, settling: Settling = {}): Situation {
-  const { until, reads = false, heals = false, elects = false, without = [], waits } = settling
-  const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = settling
+export function settle(driver: ClusterDriver, situation: DriverState, options: SettleOptions = {}): DriverState {
+  const { until, reads = false, heals = false, elects = false, without = [], waits } = options
+  const { stepsMax = reads ? readingStepsMax : settlingStepsMax } = options
   const { state: from, trail: before, hasQuorum, lagging } = situation
   const waiting = [...without, ...(reads ? [] : ["Consume"]), ...(hasQuorum ? [] : needsQuorum)]
   const repairs = (name: string): boolean => heals || (elects && name === "ElectPeriodically")
@@ -47,7 +47,7 @@ export function settle(driver: Driver, situation: Situation, settling: Settling 
 }
 
 /** The same after brokers have come back. In time, one with a new disk may lead, and clients learn of them. */
-export function settleWithClients(driver: Driver, situation: Situation): Situation {
+export function settleWithClients(driver: ClusterDriver, situation: DriverState): DriverState {
   const rest = settle(driver, situation, { elects: true })
   const state = withExpiredMetadata(rest.state)
   return state === rest.state ? rest : settle(driver, { ...rest, state })

@@ -36,11 +36,11 @@ export function applyRule<Name extends keyof Rules>(
   if (valid.includes(result) || result === original(input)) return result
   throw new QuorateError(
     "BAD_MODEL",
-    `rule ${name}: it returned ${show(result)}, but must return one of ${valid.map(show).join(", ")}. Its input was ${show(input)}`,
+    `rule ${name}: it returned ${formatValue(result)}, but must return one of ${valid.map(formatValue).join(", ")}. Its input was ${formatValue(input)}`,
   )
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value instanceof Promise) return "a promise"
   return typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : String(value)
 }

@@ -5,7 +5,7 @@ import type { Rules } from "./rules.ts"
 export const hasRules = (rules: Rules): boolean => Object.keys(rules).length > 0
 
 /** The error for something that happens only with a user's rules. */
-export const errorWithRules = (rules: Rules, problem: string, options?: ErrorOptions): QuorateError =>
+export const newRulesError = (rules: Rules, problem: string, options?: ErrorOptions): QuorateError =>
   new QuorateError("BAD_MODEL", `with your rules (${Object.keys(rules).join(", ")}), ${problem}`, options)
 
 /** The model asserts what the original rules guarantee. If such an assertion fails with a user's rules, the error names them. */
@@ -18,7 +18,7 @@ export function blameRules<S extends object>(model: Model<S>, rules: Rules): Mod
       } catch (cause) {
         if (cause instanceof QuorateError || isPassing(cause)) throw cause
         const detail = String(cause).replace(/^.*this is a bug in quorate: /, "")
-        throw errorWithRules(
+        throw newRulesError(
           rules,
           `a run reached a state from which the model cannot continue (${detail}). Check all properties to find an earlier violation`,
           { cause },

@@ -9,17 +9,18 @@ export type Budgets = Readonly<Record<string, number>>
 const budgetMax = 100
 
 /** A budget in a configuration, with its default. */
-export const most = (standard: number, about: string) => z.int().min(0).max(budgetMax).default(standard).describe(about)
+export const budgetSchema = (defaultValue: number, description: string) =>
+  z.int().min(0).max(budgetMax).default(defaultValue).describe(description)
 
 /** A budget that is 0 unless a scenario names it. Only then is it part of the states. */
-export const optionalBudget = (about: string) => z.int().min(0).max(budgetMax).optional().describe(about)
+export const optionalBudget = (description: string) => z.int().min(0).max(budgetMax).optional().describe(description)
 
 /** The budgets of an initial state. A kind without a default is listed only where a scenario names it. */
-export const listed = (given: Readonly<Record<string, number | undefined>>): Budgets =>
+export const toBudgets = (given: Readonly<Record<string, number | undefined>>): Budgets =>
   Object.fromEntries(Object.entries(given).filter((entry): entry is [string, number] => entry[1] !== undefined))
 
 /** Whether a budget has anything left. */
-export const affords = (state: { readonly budgets: Budgets }, name: string): boolean => budgetLeft(state, name) > 0
+export const hasBudget = (state: { readonly budgets: Budgets }, name: string): boolean => budgetLeft(state, name) > 0
 
 /** For an action whose budget depends on its choice. Every other action declares `spends`. */
 export function spend(draft: { budgets: Record<string, number> }, name: string): void {
@@ -29,7 +30,7 @@ export function spend(draft: { budgets: Record<string, number> }, name: string):
 }
 
 /** A fault, with the steps that can only follow from it. Those are left out where its budget is 0, which saves their guards. */
-export const withAftermath = <S>(budgets: Budgets, actions: readonly Action<S>[]): readonly Action<S>[] => {
+export const withFollowUpSteps = <S>(budgets: Budgets, actions: readonly Action<S>[]): readonly Action<S>[] => {
   const faults = actions.filter(({ spends }) => spends !== undefined)
-  return faults.some(({ spends = "" }) => affords({ budgets }, spends)) ? actions : faults
+  return faults.some(({ spends = "" }) => hasBudget({ budgets }, spends)) ? actions : faults
 }

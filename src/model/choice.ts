@@ -17,7 +17,7 @@ type Label = keyof typeof meanings
 /** A behaviour that can be chosen: each value with its label. The first value is the default. */
 export function choice<const Value extends string>(
   labels: Readonly<Record<Value, Label>>,
-  about: string,
+  description: string,
 ): z.ZodDefault<z.ZodEnum<{ [Name in Value]: Name }>> {
   const values = Object.keys(labels) as [Value, ...Value[]]
   const labelled = Object.entries(meanings)
@@ -27,5 +27,5 @@ export function choice<const Value extends string>(
   return z
     .enum(values)
     .default(values[0] as z.output<z.ZodEnum<{ [Name in Value]: Name }>>)
-    .meta({ description: `${about} Values: ${labelled}.`, labels, labelled })
+    .meta({ description: `${description} Values: ${labelled}.`, labels, labelled })
 }

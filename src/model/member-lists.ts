@@ -13,20 +13,20 @@ export const newMembersConfig = (largest: number, about: string) =>
     .describe(about)
 
 /** Every subset, each sorted. */
-export const subsets = (ids: readonly number[]): readonly MemberList[] =>
+export const listSubsets = (ids: readonly number[]): readonly MemberList[] =>
   Array.from({ length: 2 ** ids.length }, (_, mask) => ids.filter((_id, bit) => (mask >> bit) % 2 === 1))
 
 /** Each process with each list that it can restart with: the one that is rolled out, or any. A list must have the process. */
-export const memberListsOf = (
+export const listMemberChoices = (
   ids: readonly number[],
   rolledOut: MemberList | undefined,
 ): readonly (readonly [id: number, members: MemberList])[] =>
-  (rolledOut === undefined ? subsets(ids) : [rolledOut.toSorted((a, b) => a - b)]).flatMap((members) =>
+  (rolledOut === undefined ? listSubsets(ids) : [rolledOut.toSorted((a, b) => a - b)]).flatMap((members) =>
     members.map((id) => [id, members] as const),
   )
 
 /** The words of a timeline for a restart with the list of a choice. */
-export function restartsWith(choice: unknown): string {
+export function describeRestartWithMembers(choice: unknown): string {
   const { members } = choice as { readonly members: MemberList }
   return `restarts with ${members.length === 1 ? "itself as the only member" : `the members ${members.join(",")}`}`
 }

@@ -1,7 +1,7 @@
 import type { Action } from "../engine/model.ts"
 
 /** The names in a text, which white space separates. */
-export const words = (text: string): readonly string[] => text.trim().split(/\s+/)
+export const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
 
 /**
  * Puts actions in a fixed order, whatever the order in which a model lists them: first those of `schedule`, then the others by name.

@@ -2,10 +2,10 @@ import type { Happening, Step, Story } from "../engine/index.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
-export type StoryPart<S> = Partial<Omit<Story<S>, "within">>
+export type TimelinePart<S> = Partial<Omit<Story<S>, "within">>
 
 /** Joins several parts into one timeline. Their events appear in the order of the parts. */
-export const combined = <S>(...parts: readonly StoryPart<S>[]): Story<S> => ({
+export const combineTimelines = <S>(...parts: readonly TimelinePart<S>[]): Story<S> => ({
   summary: (...given) => Object.assign({}, ...parts.map((part) => part.summary?.(...given))),
   happenings: (...given) => parts.flatMap((part) => part.happenings?.(...given) ?? []),
   messages: (...given) => parts.flatMap((part) => part.messages?.(...given) ?? []),
@@ -15,7 +15,7 @@ export const combined = <S>(...parts: readonly StoryPart<S>[]): Story<S> => ({
 })
 
 /** Replaces each `{name}` in a text with the field of that name. Undefined if a field is missing. */
-export function filled(template: string, fields: Fields): string | undefined {
+export function fillTemplate(template: string, fields: Fields): string | undefined {
   const text = template.replaceAll(/\{(\w+)\}/g, (whole, name: string) =>
     fields[name] === undefined ? whole : String(fields[name] ?? "") || "none",
   )
@@ -23,25 +23,25 @@ export function filled(template: string, fields: Fields): string | undefined {
 }
 
 /** A description template for each action: who does what. `{name}` stands for a field of the choice. */
-export type Deeds = Readonly<Record<string, readonly [who: string, does: string, weight?: "minor"]>>
+export type ActionDescriptions = Readonly<Record<string, readonly [who: string, does: string, weight?: "minor"]>>
 
 /** What a step did, as far as its action and its choice say. */
-export function deedIn(deeds: Deeds, { action, choice }: Step): readonly Happening[] {
-  const deed = deeds[action]
-  if (deed === undefined) return []
-  const [who, does, weight] = deed
-  const fill = (template: string): string => filled(template, choice as Fields) ?? template
+export function describeAction(descriptions: ActionDescriptions, { action, choice }: Step): readonly Happening[] {
+  const description = descriptions[action]
+  if (description === undefined) return []
+  const [who, does, weight] = description
+  const fill = (template: string): string => fillTemplate(template, choice as Fields) ?? template
   return [{ who: fill(who), does: fill(does), ...(weight === "minor" && { isMinor: true }) }]
 }
 
 /** The items whose condition holds. */
-export const those = <T>(...items: readonly (readonly [holds: unknown, item: T])[]): T[] =>
+export const selectWhere = <T>(...items: readonly (readonly [holds: unknown, item: T])[]): T[] =>
   items.flatMap(([holds, item]) => (holds ? [item] : []))
 
 /** `broker 1`, `brokers 1,3` */
-export const brokersText = (ids: readonly (number | string)[]): string =>
+export const formatBrokerIds = (ids: readonly (number | string)[]): string =>
   ids.length === 0 ? "no broker" : `${ids.length === 1 ? "broker" : "brokers"} ${ids}`
 
 /** `a, b and c`. `Intl.ListFormat` would slow the start of every command. */
-export const listed = (words: readonly (string | number)[]): string =>
+export const joinWithAnd = (words: readonly (string | number)[]): string =>
   words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { changedKeys, layered, mapValues, withValues } from "./tables.ts"
+import { findChangedKeys, mapValues, toLayered, withValues } from "./tables.ts"
 
 test("a layered table has the same entries and changes as a plain one, in all its versions", () => {
   const change = fc.tuple(
@@ -9,12 +9,12 @@ test("a layered table has the same entries and changes as a plain one, in all it
   )
   const property = fc.property(fc.array(fc.array(change, { minLength: 10 }), { minLength: 8 }), (steps) => {
     let plain = {} as Record<string, number>
-    let table = layered<number>({})
+    let table = toLayered<number>({})
     for (const values of steps) {
       const nextPlain = withValues(plain, values)
       const next = withValues(table, values)
       const differing = Object.keys({ ...plain, ...nextPlain }).filter((key) => plain[key] !== nextPlain[key])
-      expect(changedKeys(table, next).toSorted()).toEqual(differing.sort())
+      expect(findChangedKeys(table, next).toSorted()).toEqual(differing.sort())
       expect([{ ...table }, { ...mapValues(next, String) }]).toEqual([plain, mapValues(nextPlain, String)])
       plain = nextPlain
       table = next

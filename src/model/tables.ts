@@ -19,7 +19,7 @@ const layersOf = <V>(table: Table<V>) => layersByTable.get(table) as Layers<V> |
 const changesMax = 48
 
 /** The same entries, in a form whose later versions share most of their memory. */
-export const layered = <V>(table: Table<V>): Table<V> =>
+export const toLayered = <V>(table: Table<V>): Table<V> =>
   layersOf(table) ? table : fromLayers({ base: new Map(Object.entries(table)), changes: new Map() })
 
 /** A version of a table with other values. Undefined removes an entry. */
@@ -34,13 +34,13 @@ export function withValues<V>(table: Table<V>, values: readonly (readonly [strin
     return copy
   }
   const after = { base: before.base, changes: new Map([...before.changes, ...values]) }
-  return fromLayers(after.changes.size > changesMax ? { base: merged(after), changes: new Map() } : after)
+  return fromLayers(after.changes.size > changesMax ? { base: mergeLayers(after), changes: new Map() } : after)
 }
 
 /** For a layered table, it computes a value each time that it is read. */
 export function mapValues<V, W>(table: Table<V>, change: (value: V, key: string) => W): Table<W> {
   if (!layersOf(table)) return Object.fromEntries(Object.entries(table).map(([key, one]) => [key, change(one, key)]))
-  return computed(
+  return newComputedTable(
     () => Object.keys(table),
     (key) => {
       const value = table[key]
@@ -50,14 +50,14 @@ export function mapValues<V, W>(table: Table<V>, change: (value: V, key: string)
 }
 
 /** The keys whose values are not the same object in two versions. */
-export function changedKeys<V>(before: Table<V>, after: Table<V>): readonly string[] {
+export function findChangedKeys<V>(before: Table<V>, after: Table<V>): readonly string[] {
   if (before === after) return []
-  const [one, other] = [before, after].map((table) => layersOf(layered(table))) as [Layers<V>, Layers<V>]
-  const keys = new Set([...differing(one.base, other.base), ...one.changes.keys(), ...other.changes.keys()])
+  const [one, other] = [before, after].map((table) => layersOf(toLayered(table))) as [Layers<V>, Layers<V>]
+  const keys = new Set([...findDifferingKeys(one.base, other.base), ...one.changes.keys(), ...other.changes.keys()])
   return [...keys].filter((key) => valueIn(one, key) !== valueIn(other, key))
 }
 
-function differing<V>(one: ReadonlyMap<string, V>, other: ReadonlyMap<string, V>): readonly string[] {
+function findDifferingKeys<V>(one: ReadonlyMap<string, V>, other: ReadonlyMap<string, V>): readonly string[] {
   if (one === other) return []
   const removed = [...one.keys()].filter((key) => !other.has(key))
   return [...removed, ...[...other.keys()].filter((key) => one.get(key) !== other.get(key))]
@@ -66,7 +66,7 @@ function differing<V>(one: ReadonlyMap<string, V>, other: ReadonlyMap<string, V>
 const valueIn = <V>({ base, changes }: Layers<V>, key: string): V | undefined =>
   changes.has(key) ? changes.get(key) : base.get(key)
 
-function merged<V>({ base, changes }: Layers<V>): ReadonlyMap<string, V> {
+function mergeLayers<V>({ base, changes }: Layers<V>): ReadonlyMap<string, V> {
   const all = new Map(base)
   for (const [key, value] of changes)
     if (value === undefined) all.delete(key)
@@ -75,8 +75,8 @@ function merged<V>({ base, changes }: Layers<V>): ReadonlyMap<string, V> {
 }
 
 function fromLayers<V>(layers: Layers<V>): Table<V> {
-  const table = computed(
-    () => [...merged(layers).keys()],
+  const table = newComputedTable(
+    () => [...mergeLayers(layers).keys()],
     (key) => valueIn(layers, key),
   )
   layersByTable.set(table, layers)
@@ -84,7 +84,7 @@ function fromLayers<V>(layers: Layers<V>): Table<V> {
 }
 
 /** An object whose entries come from two functions. */
-export const computed = <V>(keys: () => string[], read: (key: string) => V | undefined): Table<V> =>
+export const newComputedTable = <V>(keys: () => string[], read: (key: string) => V | undefined): Table<V> =>
   new Proxy<Table<V>>(
     {},
     {

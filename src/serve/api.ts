@@ -1,7 +1,7 @@
 import type { Kafka } from "../model/broker/config.ts"
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import { readingCommitted } from "../model/served/transaction-index.ts"
+import { withReadCommitted } from "../model/served/transaction-index.ts"
 import type { Address } from "../wire/dial.ts"
 import { type ErrorName, errorCode } from "../wire/kafka/errors.ts"
 import { type StructOf, uuid } from "../wire/kafka/fields.ts"
@@ -90,7 +90,7 @@ export function findPartition(at: Arrived, reference: TopicReference, index: num
 
 /** The brokers as a consumer with an isolation level sees them. */
 export const seenWith = ({ server }: Arrived, isolationLevel: number): Kafka =>
-  isolationLevel === 1 ? readingCommitted(server.driver.kraft.kafka) : server.driver.kraft.kafka
+  isolationLevel === 1 ? withReadCommitted(server.driver.kraft.kafka) : server.driver.kraft.kafka
 
 /** A broker forwards an administrator's request to the controller. */
 export function forwarded(

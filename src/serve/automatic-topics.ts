@@ -1,6 +1,6 @@
 import type { BrokerId } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
-import { activeBrokers, placed } from "../model/kraft/controller/placement.ts"
+import { activeBrokers, placeReplicas } from "../model/kraft/controller/placement.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import type { Server } from "./server.ts"
 import type { Settings } from "./settings.ts"
@@ -35,7 +35,7 @@ export function expectedCoordinator(server: Server, kind: keyof typeof coordinat
   if (partition !== undefined) return partition.leader
   const layout = layoutOf(server, topicOf(coordinatorLogs[kind]))
   const start = { startIndex: layout.startIndex, shift: 0, firstPartition: 0 }
-  return placed(kraft.kafka, metadata, layout, start)?.[0]?.[0] ?? null
+  return placeReplicas(kraft.kafka, metadata, layout, start)?.[0]?.[0] ?? null
 }
 
 type Layout = Pick<WantedTopic, "settings"> &

@@ -1,6 +1,6 @@
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { OffsetCommit } from "../model/groups/coordinator/requests.ts"
-import type { Commit } from "../model/served/group-shard.ts"
+import type { ServedOffsetCommit } from "../model/served/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
 import { type AnyError, type Arrived, code, type RequestOf } from "./api.ts"
 import { topicsToChange } from "./offset-topics.ts"
@@ -15,9 +15,9 @@ export async function commitWith(
   at: Arrived,
   { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation, topics }: Request,
   hasIds: boolean,
-  send: (commit: OffsetCommit<Commit>) => Promise<AnyError | null>,
+  send: (commit: OffsetCommit<ServedOffsetCommit>) => Promise<AnyError | null>,
 ): Promise<Pick<Answers["OffsetCommit"], "topics">> {
-  const offsets: Record<PartitionName, Commit> = {}
+  const offsets: Record<PartitionName, ServedOffsetCommit> = {}
   const metadataLengthMax = at.server.number("offset.metadata.max.bytes")
   let hasKnown = false
   const read = topicsToChange(at, topics, hasIds).map(({ topic, entries }) => ({

@@ -40,12 +40,12 @@ export class Exchange {
       broker,
       isOpen,
     } = this.#at
-    const life = driver.lifeOf(broker)
+    const life = driver.incarnationOf(broker)
     this.#announce("received")
     if (!isOpen() && this.#delays.length === 0) return "close"
     for (const delay of this.#delays.splice(0)) await delay
     // A delayed request does not outlive the process of its broker.
-    if (life !== driver.lifeOf(broker)) return "close"
+    if (life !== driver.incarnationOf(broker)) return "close"
     const pending = this.#failure ?? handle(request as never, this.#at)
     if (this.#watchers.size > 0 && this.#failure === undefined) {
       // A leader appends the first write of a transaction only after it has asked the coordinator.

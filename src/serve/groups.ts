@@ -5,7 +5,7 @@ import type { Group } from "../model/groups/coordinator/group.ts"
 import type { GroupContext } from "../model/groups/coordinator/operation.ts"
 import type { GroupInput, GroupResponse } from "../model/groups/coordinator/requests.ts"
 import { renewsSession } from "../model/groups/coordinator/timers.ts"
-import type { Commit } from "../model/served/group-shard.ts"
+import type { ServedOffsetCommit } from "../model/served/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
 import type { Arrived } from "./api.ts"
 import { byTopic } from "./consumer-codec.ts"
@@ -19,9 +19,9 @@ export const groupWriteMs = 5000
 export async function askGroup(
   at: Arrived,
   groupId: string,
-  input: GroupInput<Commit>,
+  input: GroupInput<ServedOffsetCommit>,
   more: Partial<GroupContext> = {},
-): Promise<GroupResponse<Commit>> {
+): Promise<GroupResponse<ServedOffsetCommit>> {
   const { server, broker } = at
   const refusal = refusalOf(groupId, input, (name) => server.number(name))
   if (refusal !== null) return refusal

@@ -1,7 +1,7 @@
 import { cleanerBehaviour } from "../model/compaction/behaviour.ts"
 import { coordinatorBehaviour } from "../model/groups/coordinator/behaviour.ts"
 import { kraftClusterConfig } from "../model/kraft/config.ts"
-import { openRules } from "../model/served/cluster.ts"
+import { createServedRules } from "../model/served/cluster.ts"
 import { QuorateError } from "../support/errors.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
 import { type Given, givenSettings, noteOnIgnored } from "./given-settings.ts"
@@ -10,7 +10,7 @@ import { brokerSettingNames, initialSettings } from "./settings/initial.ts"
 import { addTopic } from "./topics.ts"
 import type { ClusterOptions, TopicOptions } from "./types.ts"
 
-const newestRules = openRules(
+const newestRules = createServedRules(
   kraftClusterConfig.parse({ transactions: {} }),
   coordinatorBehaviour.parse({}),
   cleanerBehaviour.parse({}),
@@ -30,7 +30,7 @@ export async function planOf(
   const chosen =
     kafka === undefined && rules.size === 0
       ? { rules: newestRules }
-      : (await import("../driver/served/rules.ts")).openRulesOf(kafka, rules, brokerSettingNames())
+      : (await import("../driver/served/rules.ts")).resolveServedRules(kafka, rules, brokerSettingNames())
   const { settings, withoutEffect } = initialSettings(valuesOf("setting"), { ...chosen, brokers })
   const ignored = given.filter(({ kind, name }) => kind === "variable" || withoutEffect.includes(name))
   const ignoredSettings = [...new Set(ignored.map(({ written }) => written))]

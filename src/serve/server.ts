@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto"
-import { OpenDriver } from "../driver/served/open-driver.ts"
+import { ServedDriver } from "../driver/served/open-driver.ts"
 import type { PartitionName } from "../model/broker/ids.ts"
-import type { OpenRules } from "../model/served/cluster.ts"
+import type { ServedRules } from "../model/served/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { consumerCodec } from "./consumer-codec.ts"
 import { Host } from "./host.ts"
@@ -9,7 +9,7 @@ import type { BrokerSetting, Settings } from "./settings.ts"
 import { Store } from "./store.ts"
 
 export interface ServerPlan {
-  readonly rules: OpenRules
+  readonly rules: ServedRules
   /** The release, unless it is the newest. */
   readonly version?: string
   readonly brokers: number
@@ -22,7 +22,7 @@ export interface ServerPlan {
 /** A running model, and all that its brokers need beside it to respond on the wire. */
 export class Server extends Host {
   readonly plan: ServerPlan
-  readonly driver: OpenDriver
+  readonly driver: ServedDriver
   readonly store: Store
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
@@ -39,7 +39,7 @@ export class Server extends Host {
     super("broker", plan.log)
     this.plan = plan
     this.store = new Store(plan.memory, () => this.driver.liveBatches())
-    this.driver = new OpenDriver(plan.rules, plan, {
+    this.driver = new ServedDriver(plan.rules, plan, {
       codec: consumerCodec,
       fencesAtOnce: this.number("broker.session.timeout.ms") === 0,
       numberOf: (marker) => this.store.addMarker(marker),

@@ -1,4 +1,4 @@
-import { afterGap } from "../model/broker/replica/gaps.ts"
+import { skipGap } from "../model/broker/replica/gaps.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import type { Marker } from "../model/transactions/entries.ts"
 import { invariant } from "../support/errors.ts"
@@ -77,9 +77,9 @@ export class Store {
 
   /** The batches of a log between two offsets. */
   *batchesOf(replica: Replica, end: number, start = 0): Iterable<ReturnType<Store["batchAt"]>> {
-    for (let offset = afterGap(replica, Math.max(start, replica.logStart)); offset < end; ) {
+    for (let offset = skipGap(replica, Math.max(start, replica.logStart)); offset < end; ) {
       const batch = this.batchAt(replica, offset)
-      offset = afterGap(replica, batch.first + batch.count)
+      offset = skipGap(replica, batch.first + batch.count)
       yield batch
     }
   }

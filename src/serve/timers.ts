@@ -30,7 +30,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
         kind: "broker",
         key: `broker ${broker}`,
         ms: server.number("broker.session.timeout.ms"),
-        fire: () => driver.happen("ExpireLostSession", { broker }),
+        fire: () => driver.tryEvent("ExpireLostSession", { broker }),
       }
     for (const [id, known] of Object.entries(driver.transactionCoordinator(broker)?.ids ?? {}))
       if (known.state.status === "Ongoing")
@@ -47,7 +47,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
       kind: "follower",
       key: JSON.stringify(pair),
       ms: server.number("replica.lag.time.max.ms"),
-      fire: () => driver.happen("ShrinkIsr", pair) || driver.happen("ShrinkIsrOfSlowFollower", pair),
+      fire: () => driver.tryEvent("ShrinkIsr", pair) || driver.tryEvent("ShrinkIsrOfSlowFollower", pair),
     }
   for (const partition of driver.leaderless)
     if (driver.canHappen("ElectPeriodically", { partition }))
@@ -55,7 +55,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
         kind: "election",
         key: partition,
         ms: Number(server.plan.settings.static.get("unclean.leader.election.interval.ms") ?? 0),
-        fire: () => driver.happen("ElectPeriodically", { partition }),
+        fire: () => driver.tryEvent("ElectPeriodically", { partition }),
       }
   yield* groupTimers(server)
   yield* cleanupTimers(server)

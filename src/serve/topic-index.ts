@@ -1,8 +1,8 @@
 import type { BrokerId, PartitionName, TopicName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import { metricName } from "../model/broker/topics-config.ts"
-import { metadataDelta, partitionsOf } from "../model/kraft/metadata-delta.ts"
-import type { Metadata } from "../model/kraft/state.ts"
+import { diffMetadata, partitionsOf } from "../model/kraft/metadata-delta.ts"
+import type { MetadataImage } from "../model/kraft/state.ts"
 import { cached } from "../support/collections.ts"
 import type { Server } from "./server.ts"
 
@@ -20,11 +20,11 @@ class TopicIndex {
   /** Two topics collide if their names differ only in dots and underscores. */
   readonly byMetricName = new Map<string, Topic>()
   partitionCount = 0
-  #metadata: Metadata = { brokers: {}, topics: {}, partitions: {} }
+  #metadata: MetadataImage = { brokers: {}, topics: {}, partitions: {} }
 
-  follow(metadata: Metadata, clusterUuid: string): this {
+  follow(metadata: MetadataImage, clusterUuid: string): this {
     if (metadata === this.#metadata) return this
-    const names = new Set(metadataDelta(this.#metadata, metadata).partitions.map(topicOf))
+    const names = new Set(diffMetadata(this.#metadata, metadata).partitions.map(topicOf))
     this.#metadata = metadata
     for (const name of names) {
       const known = this.byName.get(name)

@@ -1,10 +1,10 @@
 import type { TopicName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
-import type { TopicSettings } from "../model/broker/requests.ts"
+import type { AdminTopicSettings } from "../model/broker/requests.ts"
 import { metricName, topicName } from "../model/broker/topics-config.ts"
-import type { Decision } from "../model/kraft/controller/decision.ts"
-import type { Assignment } from "../model/kraft/controller/placement.ts"
-import { placed } from "../model/kraft/controller/placement.ts"
+import type { ControllerDecision } from "../model/kraft/controller/decision.ts"
+import type { TopicAssignment } from "../model/kraft/controller/placement.ts"
+import { placeReplicas } from "../model/kraft/controller/placement.ts"
 import { withSettings } from "../model/kraft/controller/topic-settings.ts"
 import { withAssignedTopic } from "../model/kraft/controller/topics.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
@@ -30,7 +30,7 @@ export interface WantedTopic {
   readonly name: string
   readonly partitions?: number | undefined
   readonly replicationFactor?: number | undefined
-  readonly assignment?: Assignment | undefined
+  readonly assignment?: TopicAssignment | undefined
   readonly settings?: ReadonlyMap<string, string | null>
   /** The place among the brokers of the first leader. */
   readonly startIndex?: number
@@ -54,7 +54,7 @@ export const overSettingsLimit = ({ plan }: Server): Refused | null =>
   plan.settings.size > 32 * 2 ** 20 ? ["POLICY_VIOLATION", "a served cluster keeps at most 32 MiB of settings"] : null
 
 /** The settings that the model has. */
-function modelled({ plan }: Server, overrides: Overrides): TopicSettings {
+function modelled({ plan }: Server, overrides: Overrides): AdminTopicSettings {
   const value = (name: string): string => overrides.get(name) ?? plan.settings.defaultOf("topic", name)
   return {
     minInsyncReplicas: Number(value("min.insync.replicas")),
@@ -93,7 +93,7 @@ export function addTopic(server: Server, wanted: WantedTopic, validateOnly = fal
   if (replicationFactor < 1 && !wanted.assignment) return wrongFactor
   if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]
   const start = { startIndex, shift: 0, firstPartition: 0 }
-  const assignment = wanted.assignment ?? placed(kraft.kafka, metadata, { partitions, replicationFactor }, start)
+  const assignment = wanted.assignment ?? placeReplicas(kraft.kafka, metadata, { partitions, replicationFactor }, start)
   if (assignment === undefined) return wrongFactor
   const overrides = new Map(wanted.settings) as Overrides
   const created = { topic: name, topicId, assignment, ...modelled(server, overrides) }
@@ -108,7 +108,7 @@ export function addTopic(server: Server, wanted: WantedTopic, validateOnly = fal
 /** Tells the controller the current settings of some topics. */
 export function applySettings(server: Server, topics: Iterable<TopicName>): Refused | null {
   const { driver, plan } = server
-  let decision: Decision = driver.metadata
+  let decision: ControllerDecision = driver.metadata
   for (const topic of topics)
     if (typeof decision !== "string")
       decision = withSettings(

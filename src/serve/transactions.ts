@@ -1,4 +1,4 @@
-import type { TransactionResult } from "../driver/served/transaction-calls.ts"
+import type { TransactionCallResult } from "../driver/served/transaction-calls.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
 import type { Identity, Protocol, TransactionalId, TransactionState } from "../model/transactions/entries.ts"
 import { transactionLog } from "../model/transactions/entries.ts"
@@ -35,7 +35,7 @@ export const identityFields = ({ producerId, producerEpoch }: Identity): Omit<Of
 export const protocolAt = ({ version }: Arrived, api: "Produce" | "TxnOffsetCommit" | "EndTxn"): Protocol =>
   version > Number(firstProtocol[api]) ? "KIP-890" : "KIP-98"
 
-export interface Result extends Omit<TransactionResult, "error"> {
+export interface Result extends Omit<TransactionCallResult, "error"> {
   readonly error: AnyError | null
 }
 

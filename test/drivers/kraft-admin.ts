@@ -1,4 +1,4 @@
-import type { AdminRequest, TopicSettings } from "../../src/model/broker/requests.ts"
+import type { AdminRequest, AdminTopicSettings } from "../../src/model/broker/requests.ts"
 import type { PartitionRegistration } from "../../src/model/kraft/controller/partition.ts"
 import {
   administer,
@@ -25,7 +25,7 @@ interface Administered {
 /** For tests: three brokers with KRaft, and a new topic with one partition on these replicas. */
 export function administered(
   replicas: readonly number[],
-  settings: Partial<TopicSettings> = {},
+  settings: Partial<AdminTopicSettings> = {},
   { kraft = {}, kafka = {} }: { readonly kraft?: object; readonly kafka?: object } = {},
 ): Administered {
   const config = kraftClusterConfig.parse({

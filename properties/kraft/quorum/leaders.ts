@@ -2,7 +2,7 @@ import { afterHealing, always, alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { reachesVoter } from "../../../src/model/kraft/quorum/directories.ts"
-import { isAsGood, lastOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { isAsUpToDate, lastVersionOf, majorityOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
 
 /** Two leaders of one epoch could give two different records the same offset and epoch. */
 export const votersAgreeOnLeaders = always<KraftCluster>({
@@ -82,7 +82,7 @@ export const resignedLeadersAreForgotten = alwaysNext<KraftCluster>({
     const isRefused = after.quorum[from]?.refusals.includes(to) === true && !asking.refusals.includes(to)
     const { leader = null, epoch } = asked ?? {}
     const knowsIt = leader !== null && before.quorum[leader]?.told.includes(to) === true && epoch === asking.epoch
-    const isAsGoodAsMine = isAsGood(lastOf(before, from), lastOf(before, to))
+    const isAsGoodAsMine = isAsUpToDate(lastVersionOf(before, from), lastVersionOf(before, to))
     return isRefused && knowsIt && isAsGoodAsMine ? { from, to, leader } : null
   },
 })

@@ -3,7 +3,7 @@ import { always, alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
 import { hasListedDisk, listedKey } from "../../../src/model/kraft/quorum/directories.ts"
-import { isAsGood, isSameVersion, lastOf, logOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { isAsUpToDate, isSameVersion, lastVersionOf, logOf, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
 
 /** The properties count votes independently. With the model's arithmetic they would share its bugs. */
 const isMajority = (some: readonly number[], voters: readonly number[]): boolean => 2 * some.length > voters.length
@@ -37,7 +37,7 @@ export const commitsReachAMajority = alwaysNext<KraftCluster>({
     const holders = voters.filter((id) =>
       hasListedDisk(after, voter, id)
         ? logOf(after, id).some((version) => isSameVersion(version, committed))
-        : (after.quorum[voter]?.ends[listedKey(lastOf(after, voter), id)] ?? -1) >= committed.offset,
+        : (after.quorum[voter]?.ends[listedKey(lastVersionOf(after, voter), id)] ?? -1) >= committed.offset,
     )
     return isMajority(holders, voters) ? null : { offset: committed.offset, voters, holders }
   },
@@ -58,7 +58,9 @@ export const commitsBindElections = alwaysNext<KraftCluster>({
     const stateOf = (id: number): KraftCluster => (id === voter ? after : before)
     for (const controller of able) {
       if (logOf(stateOf(controller), controller).some((version) => isSameVersion(version, committed))) continue
-      const supporters = able.filter((id) => isAsGood(lastOf(before, controller), lastOf(stateOf(id), id)))
+      const supporters = able.filter((id) =>
+        isAsUpToDate(lastVersionOf(before, controller), lastVersionOf(stateOf(id), id)),
+      )
       if (isMajority(supporters, voters)) return { offset: committed.offset, controller, supporters }
     }
     return null
@@ -91,7 +93,7 @@ export const noRecordOfALaterEpoch = always<KraftCluster>({
   broken(state) {
     for (const id of Object.keys(state.quorum).map(Number)) {
       const { epoch = 0 } = state.quorum[id] ?? {}
-      const last = lastOf(state, id)
+      const last = lastVersionOf(state, id)
       if ((last.epoch ?? 0) > epoch) return { controller: id, epoch, offset: last.offset, ofEpoch: last.epoch }
     }
     return null

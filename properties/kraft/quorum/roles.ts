@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../../src/engine/index.ts"
 import type { KraftCluster } from "../../../src/model/kraft/index.ts"
 import { committedVersion } from "../../../src/model/kraft/metadata-log.ts"
-import { isStanding, type VoterId, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
+import { isCampaigning, type VoterId, votersOf } from "../../../src/model/kraft/quorum/voters.ts"
 
 /** Kafka stops a controller that is to change in any other way (QuorumState). */
 export const rolesChangeAsAllowed = alwaysNext<KraftCluster>({
@@ -58,9 +58,9 @@ export const onlyVotersStand = alwaysNext<KraftCluster>({
       const was = before.quorum[id]
       const is = after.quorum[id]
       if (was === is || !was || !is) continue
-      if (!isStanding(is)) {
+      if (!isCampaigning(is)) {
         if (is.votes.length > 0) return { controller: id, role: is.role, votes: is.votes }
-      } else if (!isStanding(was) && !isVoter(before, id))
+      } else if (!isCampaigning(was) && !isVoter(before, id))
         return { controller: id, role: is.role, voters: votersOf(before, id) }
     }
     return null

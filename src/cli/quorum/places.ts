@@ -1,4 +1,4 @@
-import { isHierarchicalQuorum, type WeighedVoter } from "../../model/quorum/index.ts"
+import { isHierarchicalQuorum, type WeightedVoter } from "../../model/quorum/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { counted } from "../../support/text.ts"
 
@@ -47,7 +47,7 @@ export function placesOf(text: string, { areGroups, weights }: Votes): Places {
   if (odd !== undefined)
     throw new QuorateError("USAGE", `--weights: expected servers from 1 to ${servers}, found ${odd}`)
   const placeOf = places.flatMap((size, index) => Array.from({ length: size }, () => index + 1))
-  const voters: readonly WeighedVoter<number>[] = placeOf.map((place, index) => ({
+  const voters: readonly WeightedVoter<number>[] = placeOf.map((place, index) => ({
     id: index + 1,
     group: areGroups ? place : 1,
     weight: weights.get(index + 1) ?? 1,

@@ -1,4 +1,4 @@
-import type { Profiles } from "../../driver/release.ts"
+import type { ReleaseProfiles } from "../../driver/release.ts"
 /** The metadata quorum: a ZooKeeper ensemble or KRaft controllers. */
 export type Metadata =
   | {
@@ -31,7 +31,7 @@ export interface Cluster extends TopicSettings {
   /** The racks of the brokers, if they are known. */
   readonly racks?: readonly string[]
   readonly metadata: Metadata
-  readonly profiles?: Profiles
+  readonly profiles?: ReleaseProfiles
 }
 
 /** The most replicas of a partition, and the most ZooKeeper servers, that the model has. */

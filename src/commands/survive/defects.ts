@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import { profileOf } from "../../driver/release.ts"
+import { findReleaseProfile } from "../../driver/release.ts"
 import { readEntriesWith } from "../../formats/spec/bugs.ts"
 import { type Defect, defectOf, defectsIn } from "../../formats/spec/defects.ts"
 import type { Need } from "../../formats/spec/impact.ts"
@@ -21,7 +21,7 @@ export function releaseDefectsOf({
 }: Understood): ReleaseDefects | null {
   if (release === undefined || profiles?.kafka === undefined) return null
   losing ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(defectOf)
-  const named = metadata.kind === "kraft" ? profileOf("kraft", profiles.kafka) : undefined
+  const named = metadata.kind === "kraft" ? findReleaseProfile("kraft", profiles.kafka) : undefined
   const has: Readonly<Record<Need, boolean>> = {
     zookeeper: metadata.kind === "zookeeper",
     elr: typeof named === "object" && named.profile.choices["kraft.eligibleLeaderReplicas"]?.is !== "off",

@@ -1,4 +1,4 @@
-import type { Profiles } from "../../driver/release.ts"
+import type { ReleaseProfiles } from "../../driver/release.ts"
 import { isHierarchicalQuorum, majority } from "../../model/quorum/index.ts"
 import { upTo } from "../../model/up-to.ts"
 import { seatsOf } from "../../model/zookeeper/groups.ts"
@@ -44,7 +44,7 @@ export interface DowntimeLimit {
 export interface Layout {
   readonly servers: readonly Server[]
   readonly metadata: Metadata
-  readonly profiles?: Profiles | undefined
+  readonly profiles?: ReleaseProfiles | undefined
   /** Whether Kafka knows the racks, and spreads the replicas of a new partition over them. */
   readonly isRackAware: boolean
   /** The topics of applications. There is at least one, if there are brokers. */

@@ -1,4 +1,4 @@
-import { systemCalled } from "../../driver/release.ts"
+import { findBuiltInSystem } from "../../driver/release.ts"
 import { enabledAmong } from "../../engine/walk.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
 import { baselineFor } from "../../formats/trace/baseline.ts"
@@ -23,7 +23,7 @@ export type Ending = keyof typeof endings
 export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData | undefined {
   const run = story.at(-1)?.retrace()
   if (run === undefined) return undefined
-  const system = systemCalled(run.system)
+  const system = findBuiltInSystem(run.system)
   const config = run.config as TraceData["config"]
   const model = system.model(config)
   const properties = propertiesByName(system, config)

@@ -1,12 +1,12 @@
 import { brokerProcess } from "../../model/broker/names.ts"
 import { append, newestVersion } from "../../model/kraft/metadata-log.ts"
 import { controllerProcess } from "../../model/kraft/names.ts"
-import type { Metadata } from "../../model/kraft/state.ts"
-import { arriving } from "../../model/network/channels.ts"
-import type { OpenCluster } from "../../model/served/cluster.ts"
-import { layered } from "../../model/tables.ts"
-import { type Outcome, runRounds } from "./rounds.ts"
-import { attempt, type Steps } from "./steps.ts"
+import type { MetadataImage } from "../../model/kraft/state.ts"
+import { peekMessage } from "../../model/network/channels.ts"
+import type { ServedModel } from "../../model/served/cluster.ts"
+import { toLayered } from "../../model/tables.ts"
+import { runRounds, type SettleOutcome } from "./rounds.ts"
+import { type ServedSteps, tryStep } from "./steps.ts"
 
 /** The steps between the active controller and a broker, in the order of the model's schedule. */
 const brokerSteps = [
@@ -26,15 +26,15 @@ const electionSteps = ["ResignWithoutMajority", "LeaveEpoch", "StandForElection"
 const versionsKept = 50
 
 /** Takes the steps among the controllers, and those between the active one and the brokers. */
-export class Control {
-  readonly #open: OpenCluster
+export class ControlPlaneDriver {
+  readonly #cluster: ServedModel
   readonly #brokerSteps: readonly ((typeof brokerSteps)[number] | "ExpireLostSession")[]
   readonly #afterStep: () => void
   #mayElect = true
 
   /** `afterStep` is called after each step that may have begun or ended a leadership. */
-  constructor(open: OpenCluster, fencesAtOnce: boolean, afterStep: () => void) {
-    this.#open = open
+  constructor(cluster: ServedModel, fencesAtOnce: boolean, afterStep: () => void) {
+    this.#cluster = cluster
     this.#brokerSteps = fencesAtOnce ? ["ExpireLostSession", ...brokerSteps] : brokerSteps
     this.#afterStep = afterStep
     this.#seal()
@@ -42,11 +42,11 @@ export class Control {
 
   /** Whether a leader's request for another ISR can arrive. */
   get hasRequests(): boolean {
-    const { state, kraft } = this.#open
+    const { state, kraft } = this.#cluster
     return (
       kraft.isActive(state) &&
       kraft.kafka.brokers.some((broker) =>
-        arriving(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess),
+        peekMessage(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess),
       )
     )
   }
@@ -56,16 +56,16 @@ export class Control {
     this.#mayElect = true
   }
 
-  take<Name extends keyof Steps>(name: Name, choice: Steps[Name]): boolean {
-    if (!attempt(this.#open, name, choice)) return false
+  take<Name extends keyof ServedSteps>(name: Name, choice: ServedSteps[Name]): boolean {
+    if (!tryStep(this.#cluster, name, choice)) return false
     this.#seal()
     this.#afterStep()
     return true
   }
 
   /** The active controller appends a decision. Returns whether the quorum has committed it. */
-  commit(decision: Metadata): boolean {
-    const { state } = this.#open
+  commit(decision: MetadataImage): boolean {
+    const { state } = this.#cluster
     const offset = append(state, decision)
     this.#seal()
     runRounds(
@@ -75,8 +75,8 @@ export class Control {
     return state.metadataLog.committed >= offset
   }
 
-  settle(): Outcome {
-    const { state, kraft } = this.#open
+  settle(): SettleOutcome {
+    const { state, kraft } = this.#cluster
     this.#forgetUnreadVersions()
     return runRounds(
       () => this.#quorumRound() || this.#brokerRound(),
@@ -86,7 +86,7 @@ export class Control {
   }
 
   #brokerRound(): boolean {
-    const { brokers, partitions } = this.#open.kraft.kafka
+    const { brokers, partitions } = this.#cluster.kraft.kafka
     let hasMoved = false
     // A broker can have a request for each partition, and one commit then serves them all.
     for (const name of this.#brokerSteps)
@@ -100,11 +100,11 @@ export class Control {
 
   /** Each controller gets its turn. Otherwise one that has lost a pre-vote would stand again before the others miss their leader. */
   #quorumRound(): boolean {
-    const { voters, state } = this.#open
+    const { voters, state } = this.#cluster
     if (!this.#mayElect && state.metadataLog.committed === newestVersion(state).offset) return false
     let hasMoved = false
-    const take = <Name extends keyof Steps>(name: Name, choice: Steps[Name]): void => {
-      if (!attempt(this.#open, name, choice)) return
+    const take = <Name extends keyof ServedSteps>(name: Name, choice: ServedSteps[Name]): void => {
+      if (!tryStep(this.#cluster, name, choice)) return
       this.#seal()
       hasMoved = true
     }
@@ -120,16 +120,16 @@ export class Control {
 
   /** Makes a new version cheap to change and to read: `current` would copy one that is not frozen. */
   #seal(): void {
-    const version = this.#open.state.metadataLog.versions.at(-1)
+    const version = this.#cluster.state.metadataLog.versions.at(-1)
     if (version === undefined || Object.isFrozen(version)) return
     const { topics, partitions, ...rest } = version.metadata
-    version.metadata = Object.freeze({ ...rest, topics: layered(topics), partitions: layered(partitions) })
+    version.metadata = Object.freeze({ ...rest, topics: toLayered(topics), partitions: toLayered(partitions) })
     Object.freeze(version)
   }
 
   /** A broker that is cut off will read all that it has missed as one change, so the versions in between can go. */
   #forgetUnreadVersions(): void {
-    const { metadataLog, followers, quorum } = this.#open.state
+    const { metadataLog, followers, quorum } = this.#cluster.state
     if (metadataLog.versions.length <= 2 * versionsKept) return
     const positions = Object.values(followers).map(({ position }) => position)
     for (const log of [metadataLog.versions, ...Object.values(quorum).map((voter) => voter.log)]) {

@@ -28,17 +28,17 @@ import { invariant } from "../../support/errors.ts"
 import { runRounds } from "./rounds.ts"
 
 /** Whether there is room for a transaction. If so, it is committed. */
-export type Admission = (before: Tree, txn: Txn) => boolean
+export type TxnAdmissionCheck = (before: Tree, txn: Txn) => boolean
 
 /** Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is at rest. */
 export class EnsembleDriver {
   readonly ids: readonly number[]
   readonly state: ZooKeeperDraft
   readonly #steps: readonly Action<ZooKeeperState>[]
-  readonly #admits: Admission
+  readonly #admits: TxnAdmissionCheck
   #tree: Tree
 
-  constructor(servers: number, admits: Admission) {
+  constructor(servers: number, admits: TxnAdmissionCheck) {
     const ensemble: Ensemble = { servers, clients: [], behaviour }
     this.ids = serverIds(servers)
     this.state = openState(ensemble)
@@ -69,13 +69,13 @@ export class EnsembleDriver {
   }
 
   /** Opens or resumes a session. A server that has no leader, or is behind the client, does not respond. */
-  connect(visitor: Visitor, session: SessionId | null, lastZxidSeen: Zxid): ZkMessage | undefined {
-    const { name, server } = visitor
-    addVisitor(this.state, visitor)
+  connect(client: Visitor, session: SessionId | null, lastZxidSeen: Zxid): ZkMessage | undefined {
+    const { name, server } = client
+    addVisitor(this.state, client)
     if (leaderFor(this.state, server) === null) return undefined
     serveConnect(this.state, behaviour, server, name, { kind: "ConnectRequest", session, lastZxidSeen, watches: [] })
     this.settle()
-    return this.state.zkChannels[channelTo(visitor)]?.shift()
+    return this.state.zkChannels[channelTo(client)]?.shift()
   }
 
   /** Commits all writes or none. Only the leader itself writes without a session. */
@@ -86,7 +86,7 @@ export class EnsembleDriver {
 
   /** The connections of the session are closed, except that of a client that waits for the response. */
   endSession(session: SessionId, requester?: Visitor): void {
-    const deletes = ephemeralsOf(this.tree, session).map(deletion)
+    const deletes = ephemeralsOf(this.tree, session).map(newDeleteWrite)
     const { txn } = prepareWrites(this.tree, deletes, { session, zxid: this.#nextZxid(), time: 0 })
     this.#commit({ ...txn, session: { id: session, opened: null } }, requester)
   }
@@ -134,4 +134,4 @@ export class EnsembleDriver {
   }
 }
 
-export const deletion = (path: Path): OpenWrite => ({ op: "delete", path, version: -1 })
+export const newDeleteWrite = (path: Path): OpenWrite => ({ op: "delete", path, version: -1 })

@@ -3,36 +3,36 @@ import type { PartitionName } from "../../model/broker/ids.ts"
 import { replicaName } from "../../model/broker/names.ts"
 import { startLogAt } from "../../model/broker/replica/log.ts"
 import { forgetProducers } from "../../model/served/active-producers.ts"
-import type { OpenCluster, OpenReplica } from "../../model/served/cluster.ts"
-import { applyCleaning, type Cleaning } from "../../model/served/compacted-log.ts"
+import type { ServedModel, ServedReplica } from "../../model/served/cluster.ts"
+import { applyCleaning, type CleaningResult } from "../../model/served/compacted-log.ts"
 import { invariant } from "../../support/errors.ts"
 
 /** The steps by which one replica drops old data. A server chooses them, because only it knows sizes, times and keys. */
 export class LogCleanup {
-  readonly #open: OpenCluster
-  readonly #disturb: (partition: PartitionName) => void
+  readonly #cluster: ServedModel
+  readonly #markUnsettled: (partition: PartitionName) => void
 
-  constructor(open: OpenCluster, disturb: (partition: PartitionName) => void) {
-    this.#open = open
-    this.#disturb = disturb
+  constructor(cluster: ServedModel, markUnsettled: (partition: PartitionName) => void) {
+    this.#cluster = cluster
+    this.#markUnsettled = markUnsettled
   }
 
-  clean(place: BrokerAndPartition, cleaning: Cleaning): void {
+  clean(place: BrokerAndPartition, cleaning: CleaningResult): void {
     applyCleaning(this.#replicaAt(place), cleaning)
   }
 
   /** If the replica is the leader, its followers do the same after their next fetch. */
   deleteBelow(place: BrokerAndPartition, offset: number): void {
-    startLogAt(this.#open.kraft.kafka.behaviour, this.#replicaAt(place), offset)
-    this.#disturb(place.partition)
+    startLogAt(this.#cluster.kraft.kafka.behaviour, this.#replicaAt(place), offset)
+    this.#markUnsettled(place.partition)
   }
 
   forgetProducers(place: BrokerAndPartition, ids: readonly string[]): void {
     forgetProducers(this.#replicaAt(place), ids)
   }
 
-  #replicaAt({ broker, partition }: BrokerAndPartition): OpenReplica {
-    const replica = this.#open.state.replicas[replicaName(broker, partition)]
+  #replicaAt({ broker, partition }: BrokerAndPartition): ServedReplica {
+    const replica = this.#cluster.state.replicas[replicaName(broker, partition)]
     invariant(replica, `broker ${broker} has no replica of ${partition}`)
     return replica
   }

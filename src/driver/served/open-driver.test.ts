@@ -4,15 +4,15 @@ import { type Events, type OpenRun, openRun, randomEvents } from "../../../test/
 import { isThorough } from "../../../test/thorough.ts"
 import { frozen, sameData } from "../../engine/data.ts"
 import { changed } from "../../engine/draft/index.ts"
-import { firstKept } from "../../model/broker/replica/sparse-log.ts"
-import { openActions } from "../../model/served/cluster.ts"
+import { findFirstKept } from "../../model/broker/replica/sparse-log.ts"
+import { servedActions } from "../../model/served/cluster.ts"
 import { transactionIndexOf } from "../../model/served/transaction-index.ts"
 import { offsetsLog, transactionLog } from "../../model/transactions/entries.ts"
 import { runRounds } from "./rounds.ts"
-import { openRulesOf } from "./rules.ts"
-import { attempt } from "./steps.ts"
+import { resolveServedRules } from "./rules.ts"
+import { tryStep } from "./steps.ts"
 
-const { rules } = openRulesOf(undefined, new Map(), [])
+const { rules } = resolveServedRules(undefined, new Map(), [])
 
 /** The steps of a timer, and of the model's own client. */
 const notScheduled = ["CheckpointHighWatermarks", "ShrinkIsr", "RequestMetadata"]
@@ -24,7 +24,7 @@ function possibleSteps({ open: { state, fetches, kraft, voters, transactions } }
     [...fetches.values()].flatMap((one) => one[link]),
   ])
   const whole = { ...state, fetchChannels: Object.fromEntries(channels) }
-  return openActions(kraft, voters, { ...transactions, ids: ["#t"] })
+  return servedActions(kraft, voters, { ...transactions, ids: ["#t"] })
     .filter(({ kind, name }) => kind === "protocol" && !notScheduled.includes(name))
     .filter(({ choices, guard }) => (choices as unknown[]).some((choice) => guard(whole, choice)))
     .map(({ name }) => name)
@@ -76,7 +76,7 @@ test("a step in place gives the same state as on a draft", () =>
   }))
 
 test("an unknown action and a run without an end are errors, and a cycle is no rest", () => {
-  expect(() => attempt(openRun(rules).open, "Typo" as "CrashBroker", { broker: 1 })).toThrow("no action Typo")
+  expect(() => tryStep(openRun(rules).open, "Typo" as "CrashBroker", { broker: 1 })).toThrow("no action Typo")
   let count = 0
   expect(() =>
     runRounds(
@@ -148,7 +148,7 @@ test("logs keep only their live entries, and a broker with a new disk can take o
         .abortedBetween(401, 404)
         .map((one) => one.firstOffset),
   ).toEqual([400, 402])
-  expect(firstKept(driver.replica(3, offsetsLog)?.log ?? [])).toBeGreaterThan(0)
+  expect(findFirstKept(driver.replica(3, offsetsLog)?.log ?? [])).toBeGreaterThan(0)
   expectRecovered(run)
 })
 

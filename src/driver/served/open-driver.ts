@@ -2,27 +2,33 @@ import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { ConsumerCodec } from "../../model/groups/coordinator/operation.ts"
 import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
-import type { Decision, Refusal } from "../../model/kraft/controller/decision.ts"
-import { metadataDelta } from "../../model/kraft/metadata-delta.ts"
-import type { Metadata } from "../../model/kraft/state.ts"
+import type { ControllerDecision, ControllerError } from "../../model/kraft/controller/decision.ts"
+import { diffMetadata } from "../../model/kraft/metadata-delta.ts"
+import type { MetadataImage } from "../../model/kraft/state.ts"
 import { linkName, type ProcessName } from "../../model/network/state.ts"
-import { emptyHistory, type OpenCluster, type OpenRules, openCluster, type Sizes } from "../../model/served/cluster.ts"
-import type { Commit } from "../../model/served/group-shard.ts"
+import {
+  type ClusterSizes,
+  createServedModel,
+  emptyHistory,
+  type ServedModel,
+  type ServedRules,
+} from "../../model/served/cluster.ts"
+import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
 import { cleanLogs } from "../../model/served/log-cleaner.ts"
 import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
 import { cached } from "../../support/collections.ts"
-import { Control } from "./control.ts"
-import { GroupCalls } from "./group-calls.ts"
+import { ControlPlaneDriver } from "./control.ts"
+import { GroupRequestDriver } from "./group-calls.ts"
 import { LogCleanup } from "./log-cleanup.ts"
-import { Replication } from "./replication.ts"
-import { type Outcome, runRounds } from "./rounds.ts"
-import { attempt, type Events } from "./steps.ts"
-import { TransactionCalls } from "./transaction-calls.ts"
-import { ClusterView } from "./view.ts"
-import { type Write, type WriteError, Writes } from "./writes.ts"
+import { ReplicationDriver } from "./replication.ts"
+import { runRounds, type SettleOutcome } from "./rounds.ts"
+import { type ServedEvents, tryStep } from "./steps.ts"
+import { TransactionRequestDriver } from "./transaction-calls.ts"
+import { ServedClusterView } from "./view.ts"
+import { ProduceDriver, type ProduceMessage, type ServedProduceError } from "./writes.ts"
 
 /** What a served cluster needs from its server. */
-export interface Surroundings {
+export interface ServedDriverHost {
   readonly codec: ConsumerCodec
   /** Whether the controller fences a silent broker at once. Otherwise `ExpireLostSession` waits for a timer. */
   readonly fencesAtOnce: boolean
@@ -44,73 +50,73 @@ const historyResetInterval = 1000
 const roundsPerPartition = 4
 
 /** A test suite starts many equal clusters. Only the first needs to elect a controller and register its brokers. */
-const bootedStates = new WeakMap<OpenRules, Map<string, string>>()
+const bootedStates = new WeakMap<ServedRules, Map<string, string>>()
 
 /**
  * Drives a served cluster. A server hands it requests, faults and timeouts, and then calls `settle`, which follows one fair schedule.
  * Unlike `Driver`, it changes one private state in place, and tries only the steps that an event can have made possible. So a request
  * costs about the same in a large cluster.
  */
-export class OpenDriver extends ClusterView {
-  readonly rules: OpenRules
+export class ServedDriver extends ServedClusterView {
+  readonly rules: ServedRules
   readonly logs: LogCleanup
-  readonly #open: OpenCluster
-  readonly #outside: Surroundings
-  readonly #control: Control
-  readonly #replication: Replication
-  readonly #writes: Writes
-  readonly #transactions: TransactionCalls
-  readonly #groups: GroupCalls
+  readonly #cluster: ServedModel
+  readonly #host: ServedDriverHost
+  readonly #control: ControlPlaneDriver
+  readonly #replication: ReplicationDriver
+  readonly #writes: ProduceDriver
+  readonly #transactions: TransactionRequestDriver
+  readonly #groups: GroupRequestDriver
   /** Partitions with possible steps, and whether more than an append has happened to them. */
   readonly #unsettled = new Map<PartitionName, boolean>()
   readonly #leaderless = new Set<PartitionName>()
   #isControlUnsettled = true
-  #settledMetadata: Metadata
-  #settlings = 0
+  #settledMetadata: MetadataImage
+  #settleCount = 0
 
   /** A test can pass its own `start`, to see the state. */
-  constructor(rules: OpenRules, sizes: Sizes, outside: Surroundings, start = openCluster) {
+  constructor(rules: ServedRules, sizes: ClusterSizes, host: ServedDriverHost, start = createServedModel) {
     const booted = cached(bootedStates, rules, () => new Map<string, string>())
-    const kind = `${sizes.brokers} ${sizes.controllers} ${outside.fencesAtOnce}`
+    const kind = `${sizes.brokers} ${sizes.controllers} ${host.fencesAtOnce}`
     const hooks: Parameters<typeof start>[2] = {
-      checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<Commit>),
+      checkOffsets: (broker, committed) => this.#groups.check(broker, committed as PendingCommit<ServedOffsetCommit>),
       appending: (partition, first) => {
         this.#appended(partition)
         if (first.kind === "record") return first.value
-        return first.kind === "marker" && partition !== offsetsLog ? outside.numberOf(first) : 0
+        return first.kind === "marker" && partition !== offsetsLog ? host.numberOf(first) : 0
       },
     }
-    const open = start(rules, sizes, hooks, booted.get(kind))
-    super(open)
+    const cluster = start(rules, sizes, hooks, booted.get(kind))
+    super(cluster)
     this.rules = rules
-    this.logs = new LogCleanup(open, (partition) => this.#disturb(partition))
-    this.#open = open
-    this.#outside = outside
-    this.#replication = new Replication(open)
-    this.#writes = new Writes(open)
-    this.#transactions = new TransactionCalls(open)
-    this.#groups = new GroupCalls(open, {
+    this.logs = new LogCleanup(cluster, (partition) => this.#markUnsettled(partition))
+    this.#cluster = cluster
+    this.#host = host
+    this.#replication = new ReplicationDriver(cluster)
+    this.#writes = new ProduceDriver(cluster)
+    this.#transactions = new TransactionRequestDriver(cluster)
+    this.#groups = new GroupRequestDriver(cluster, {
       rules: rules.group,
-      codec: outside.codec,
+      codec: host.codec,
       metadataAt: (broker) => this.metadataAt(broker),
       appended: () => this.#appended(offsetsLog),
     })
-    this.#control = new Control(open, outside.fencesAtOnce, () => {
+    this.#control = new ControlPlaneDriver(cluster, host.fencesAtOnce, () => {
       this.#replication.followBrokers()
       this.#transactions.followLeaders()
       this.#groups.followLeaders()
-      outside.changed(null)
+      host.changed(null)
     })
     this.#settledMetadata = this.metadata
     this.settle()
-    cached(booted, kind, () => JSON.stringify(open.state))
+    cached(booted, kind, () => JSON.stringify(cluster.state))
   }
 
-  get transactions(): Omit<TransactionCalls, Scheduling> {
+  get transactions(): Omit<TransactionRequestDriver, Scheduling> {
     return this.#transactions
   }
 
-  get groups(): Omit<GroupCalls, Scheduling> {
+  get groups(): Omit<GroupRequestDriver, Scheduling> {
     return this.#groups
   }
 
@@ -124,18 +130,18 @@ export class OpenDriver extends ClusterView {
   }
 
   /** Takes the step of a fault or a timer, if it is possible. */
-  happen<Name extends keyof Events>(name: Name, choice: Events[Name]): boolean {
+  tryEvent<Name extends keyof ServedEvents>(name: Name, choice: ServedEvents[Name]): boolean {
     if (!this.#control.take(name, choice as never)) return false
     this.#control.noteFault()
-    this.#disturb("partition" in choice ? choice.partition : undefined)
+    this.#markUnsettled("partition" in choice ? choice.partition : undefined)
     return true
   }
 
   /** Cuts or repairs the link between two processes, in both directions. */
   setLink(one: ProcessName, other: ProcessName, isUp: boolean): void {
-    for (const link of [linkName(one, other), linkName(other, one)]) this.#open.state.links[link] = isUp
+    for (const link of [linkName(one, other), linkName(other, one)]) this.#cluster.state.links[link] = isUp
     this.#control.noteFault()
-    this.#disturb()
+    this.#markUnsettled()
   }
 
   /** Holds or releases the fetches in which a broker has a role. */
@@ -144,34 +150,34 @@ export class OpenDriver extends ClusterView {
     if (isHeld) held.add(broker)
     else {
       held.delete(broker)
-      this.#disturb()
+      this.#markUnsettled()
     }
   }
 
   /** A broker writes its high watermarks to disk. */
   checkpoint(broker: BrokerId): void {
-    attempt(this.#open, "CheckpointHighWatermarks", { broker })
+    tryStep(this.#cluster, "CheckpointHighWatermarks", { broker })
   }
 
   /** The controller carries out what it has decided about an administrator's request. That needs a majority of the quorum. */
-  administer(decision: Decision): Refusal | "REQUEST_TIMED_OUT" | null {
-    if (!this.kraft.isActive(this.#open.state)) return "REQUEST_TIMED_OUT"
+  administer(decision: ControllerDecision): ControllerError | "REQUEST_TIMED_OUT" | null {
+    if (!this.kraft.isActive(this.#cluster.state)) return "REQUEST_TIMED_OUT"
     if (typeof decision === "string") return decision
     if (decision === this.metadata) return null
-    this.#open.admit(decision)
+    this.#cluster.admit(decision)
     this.#isControlUnsettled = true
     return this.#control.commit(decision) ? null : "REQUEST_TIMED_OUT"
   }
 
   /** A batch outside transactions arrives. The result is its first offset, or an error. */
-  produce(broker: BrokerId, request: Write): Promise<number | WriteError> {
+  produce(broker: BrokerId, request: ProduceMessage): Promise<number | ServedProduceError> {
     this.#appended(request.partition)
     return this.#writes.submit(broker, request)
   }
 
   /** Runs the protocol until it is at rest, and responds to the requests that have ended. With `only`, no other partition is replicated. */
   settle(only?: PartitionName): void {
-    const { state, fetches } = this.#open
+    const { state, fetches } = this.#cluster
     const round = (): boolean => {
       if (this.#isControlUnsettled) this.#settleControl()
       for (const [partition, isDisturbed] of this.#unsettled)
@@ -187,12 +193,12 @@ export class OpenDriver extends ClusterView {
     )
     this.#transactions.collect()
     this.#writes.collect()
-    this.#settlings += 1
-    if (this.#settlings % historyResetInterval === 0) state.history = emptyHistory()
+    this.#settleCount += 1
+    if (this.#settleCount % historyResetInterval === 0) state.history = emptyHistory()
   }
 
-  #report(outcome: Outcome): void {
-    if (outcome === "retrying") this.#outside.retrying()
+  #report(outcome: SettleOutcome): void {
+    if (outcome === "retrying") this.#host.retrying()
   }
 
   #appended(partition: PartitionName): void {
@@ -200,7 +206,7 @@ export class OpenDriver extends ClusterView {
   }
 
   /** Steps may have become possible for a partition, or for all. */
-  #disturb(partition?: PartitionName): void {
+  #markUnsettled(partition?: PartitionName): void {
     this.#isControlUnsettled = true
     for (const one of partition === undefined ? this.kraft.kafka.partitions : [partition])
       this.#unsettled.set(one, true)
@@ -210,23 +216,24 @@ export class OpenDriver extends ClusterView {
     this.#unsettled.delete(partition)
     this.#report(this.#replication.settle(partition, isDisturbed))
     if (partition === offsetsLog) this.#groups.advance()
-    cleanLogs(this.#open, partition)
-    this.#outside.changed(partition)
+    cleanLogs(this.#cluster, partition)
+    this.#host.changed(partition)
     if (!isDisturbed) return
     const registration = this.metadata.partitions[partition]
-    if (registration === undefined) this.#open.release(partition)
+    if (registration === undefined) this.#cluster.release(partition)
     if (registration?.leader === null) this.#leaderless.add(partition)
     else this.#leaderless.delete(partition)
   }
 
   #settleControl(): void {
     // A rejected ISR change leaves the metadata as it is, but it also unblocks the leader.
-    for (const { partition } of Object.values(this.#open.state.controllerChannels).flat()) this.#disturb(partition)
+    for (const { partition } of Object.values(this.#cluster.state.controllerChannels).flat())
+      this.#markUnsettled(partition)
     this.#report(this.#control.settle())
     const before = this.#settledMetadata
     const after = this.metadata
     this.#settledMetadata = after
-    if (before.brokers !== after.brokers) this.#disturb()
-    else for (const one of metadataDelta(before, after).partitions) this.#disturb(one)
+    if (before.brokers !== after.brokers) this.#markUnsettled()
+    else for (const one of diffMetadata(before, after).partitions) this.#markUnsettled(one)
   }
 }

@@ -7,9 +7,9 @@ import { brokerProcess, replicaName } from "../../model/broker/names.ts"
 import { postponesTruncation } from "../../model/broker/replica/fetch-result.variants.ts"
 import { memoizeOne } from "../../model/memoized.ts"
 import { type LinkName, linkName } from "../../model/network/state.ts"
-import type { OpenCluster } from "../../model/served/cluster.ts"
-import { type Outcome, runRounds } from "./rounds.ts"
-import { attempt } from "./steps.ts"
+import type { ServedModel } from "../../model/served/cluster.ts"
+import { runRounds, type SettleOutcome } from "./rounds.ts"
+import { tryStep } from "./steps.ts"
 
 /** A follower that catches up needs a round for each fetch, and one for its response. */
 const roundsPerFetch = 2
@@ -17,18 +17,18 @@ const roundsPerFetch = 2
 const handlerOf = memoizeOne((kind: FetchMessage["kind"]) => `Handle${kind}` as const)
 
 /** Takes the steps between leaders and followers, for one partition at a time. */
-export class Replication {
+export class ReplicationDriver {
   /** The brokers whose fetches do not arrive, and those at which none arrives. */
   readonly held = { follower: new Set<BrokerId>(), leader: new Set<BrokerId>() }
   /** The members of each ISR that are behind a leader, and cannot catch up now. */
   readonly lagging = new Map<PartitionName, readonly ReplicaPair[]>()
-  readonly #open: OpenCluster
+  readonly #cluster: ServedModel
   readonly #links: readonly { readonly from: BrokerId; readonly to: BrokerId; readonly link: LinkName }[]
   readonly #running = new Set<BrokerId>()
 
-  constructor(open: OpenCluster) {
-    const { brokers } = open.kraft.kafka
-    this.#open = open
+  constructor(cluster: ServedModel) {
+    const { brokers } = cluster.kraft.kafka
+    this.#cluster = cluster
     this.#links = brokers.flatMap((from) =>
       brokers
         .filter((to) => to !== from)
@@ -38,7 +38,7 @@ export class Replication {
 
   /** Carries over to the channels of each partition what a step of a broker has sent or dropped. */
   followBrokers(): void {
-    const { state, kraft, fetches } = this.#open
+    const { state, kraft, fetches } = this.#cluster
     for (const { link } of this.#links)
       for (const message of state.fetchChannels[link]?.splice(0) ?? [])
         fetches.get(message.partition)?.[link]?.push(message)
@@ -49,8 +49,8 @@ export class Replication {
   }
 
   /** After an append, only messages need to move. After any other change, brokers may also have to send a request again. */
-  settle(partition: PartitionName, isDisturbed: boolean): Outcome {
-    const { state, kraft, fetches } = this.#open
+  settle(partition: PartitionName, isDisturbed: boolean): SettleOutcome {
+    const { state, kraft, fetches } = this.#cluster
     const replicas = kraft.kafka.brokers.map((broker) => state.replicas[replicaName(broker, partition)])
     const longest = replicas.reduce((most, one) => Math.max(most, one ? one.log.length - one.logStart : 0), 0)
     const common = state.fetchChannels
@@ -68,7 +68,7 @@ export class Replication {
   }
 
   #noteLag(partition: PartitionName): void {
-    const { state, kraft } = this.#open
+    const { state, kraft } = this.#cluster
     const lagging: ReplicaPair[] = []
     for (const leader of kraft.kafka.brokers) {
       const replica = state.replicas[replicaName(leader, partition)]
@@ -83,27 +83,27 @@ export class Replication {
   #deliver(partition: PartitionName): boolean {
     let hasMoved = false
     for (const { from, to, link } of this.#links) {
-      const channel = this.#open.state.fetchChannels[link] ?? []
+      const channel = this.#cluster.state.fetchChannels[link] ?? []
       // A step removes its message, which moves only the later ones.
       for (let at = channel.length - 1; at >= 0; at -= 1) {
         const message = channel[at] as FetchMessage
         const pair =
           "result" in message ? { follower: to, leader: from, partition } : { follower: from, leader: to, partition }
         if (this.held.follower.has(pair.follower) || this.held.leader.has(pair.leader)) continue
-        if (attempt(this.#open, handlerOf(message.kind), pair)) hasMoved = true
+        if (tryStep(this.#cluster, handlerOf(message.kind), pair)) hasMoved = true
       }
     }
     return hasMoved
   }
 
   #retry(partition: PartitionName): boolean {
-    const open = this.#open
-    const { brokers, behaviour } = open.kraft.kafka
+    const cluster = this.#cluster
+    const { brokers, behaviour } = cluster.kraft.kafka
     return brokers.some(
       (broker) =>
-        (postponesTruncation(behaviour) && attempt(open, "TruncateDiverged", { follower: broker, partition })) ||
-        attempt(open, "RetryFetch", { follower: broker, partition }) ||
-        attempt(open, "RetryAlterPartition", { broker, partition }),
+        (postponesTruncation(behaviour) && tryStep(cluster, "TruncateDiverged", { follower: broker, partition })) ||
+        tryStep(cluster, "RetryFetch", { follower: broker, partition }) ||
+        tryStep(cluster, "RetryAlterPartition", { broker, partition }),
     )
   }
 }

@@ -1,7 +1,7 @@
 import { invariant } from "../../support/errors.ts"
 
 /** Under older and wrong rules, a request can be rejected and sent again forever. Such a cluster is `retrying`. */
-export type Outcome = "atRest" | "retrying"
+export type SettleOutcome = "atRest" | "retrying"
 
 /** Far more rounds than an election or a restart takes. */
 const roundsMax = 1024
@@ -13,7 +13,7 @@ const roundsPerSample = 32
  * Repeats a round of steps until it takes none, or until `state` comes back to an earlier value, which proves a cycle. Anything else
  * ends at a bound, as an error. `backlog` raises the bound by the rounds that known work needs.
  */
-export function runRounds(round: () => boolean, state: () => unknown, backlog = 0): Outcome {
+export function runRounds(round: () => boolean, state: () => unknown, backlog = 0): SettleOutcome {
   let seen: Set<string> | undefined
   for (let rounds = 1; round(); rounds += 1) {
     if (rounds % roundsPerSample !== 0) continue

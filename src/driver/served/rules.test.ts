@@ -3,15 +3,15 @@ import { expect, test } from "vitest"
 import { type Events, openRun, randomEvents } from "../../../test/open-run.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
-import type { OpenRules } from "../../model/served/cluster.ts"
-import { systemCalled } from "../release.ts"
-import { openRulesOf, servedSystems, withoutEffect } from "./rules.ts"
+import type { ServedRules } from "../../model/served/cluster.ts"
+import { findBuiltInSystem } from "../release.ts"
+import { resolveServedRules, servedSystems, withoutEffect } from "./rules.ts"
 
-const choices = servedSystems.flatMap((name) => ruleChoices(systemCalled(name)))
+const choices = servedSystems.flatMap((name) => ruleChoices(findBuiltInSystem(name)))
 const served = choices.filter(({ id }) => !withoutEffect.has(id))
-const rulesWith = (...set: [string, string][]) => openRulesOf(undefined, new Map(set), []).rules
+const rulesWith = (...set: [string, string][]) => resolveServedRules(undefined, new Map(set), []).rules
 
-async function played(rules: OpenRules, events: Events, controllers?: number) {
+async function played(rules: ServedRules, events: Events, controllers?: number) {
   const run = openRun(rules, controllers)
   for (const [event, id] of events) await run.play(event, id)
   return run
@@ -30,7 +30,7 @@ test("the choices without an effect change no run", async () => {
   const parts: Record<string, unknown> = { ...other.cluster, group: other.group, compaction: other.cleaner }
   for (const { id, path, values } of choices)
     if (withoutEffect.has(id)) Object.assign(parts[`${path[0]}`] as object, { [`${path[1]}`]: values.at(-1) })
-  const outcome = async (rules: OpenRules, events: Events) => {
+  const outcome = async (rules: ServedRules, events: Events) => {
     const { seen, open, driver } = await played(rules, events)
     return [seen, open.state.replicas, driver.quorum]
   }

@@ -4,36 +4,43 @@ import type { CompactionConfig } from "../../model/compaction/config.ts"
 import type { GroupsConfig } from "../../model/groups/config.ts"
 import { consumerBehaviour } from "../../model/groups/consumer/behaviour.ts"
 import type { KraftClusterConfig } from "../../model/kraft/config.ts"
-import { words } from "../../model/schedule.ts"
-import { type OpenRules, openRules } from "../../model/served/cluster.ts"
+import { splitWords } from "../../model/schedule.ts"
+import { createServedRules, type ServedRules } from "../../model/served/cluster.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { suggestion } from "../../support/nearest.ts"
-import { profileOf, systemCalled } from "../release.ts"
+import { findBuiltInSystem, findReleaseProfile } from "../release.ts"
 
 /** The models whose rules a served cluster runs. */
 export const servedSystems = ["kraft", "consumer-groups", "compaction"] as const
 
 type ServedSystem = (typeof servedSystems)[number]
 
-const keysOf = (part: string, names: string): readonly string[] => words(names).map((name) => `${part}.${name}`)
+const qualifyKeys = (part: string, names: string): readonly string[] =>
+  splitWords(names).map((name) => `${part}.${name}`)
 
 /** Choices of the model's own clients, of changing voters, and of steps that a served cluster does not take. */
 export const withoutEffect = new Set([
   ...Object.keys(consumerBehaviour).map((name) => `group.${name}`),
-  ...keysOf("group", "grain lateJoin lateHeartbeat offsetExpiry"),
-  ...keysOf("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
-  ...keysOf("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
-  ...keysOf("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
+  ...qualifyKeys("group", "grain lateJoin lateHeartbeat offsetExpiry"),
+  ...qualifyKeys("kraft", "grain snapshotLoad failedDirectory fencedFollower preVoteAfterResignation laterRecords"),
+  ...qualifyKeys("kraft", "voterChange voterIdentity newcomerFlush snapshotFlush missingSnapshot failedReplay"),
+  ...qualifyKeys("kraft", "soleVoterFlush removedLeader removedVoter observerElection lateRemoval lastOtherVoter"),
   "kraft.addVoterAnswer",
-  ...keysOf("compaction", "partialIndex replicas gaps epochStarts deletedEpochs nextOffset emptyMarkers"),
-  ...keysOf("kafka", "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery"),
-  ...keysOf(
+  ...qualifyKeys("compaction", "partialIndex replicas gaps epochStarts deletedEpochs nextOffset emptyMarkers"),
+  ...qualifyKeys(
+    "kafka",
+    "producer consumer consumerReplica consumerValidation offsetReset metadataEpoch metadataRecovery",
+  ),
+  ...qualifyKeys(
     "kafka",
     "epochBump olderEpochEnd unavailableLeader unknownFollower preferredFollowers retention segmentFlush epochRecovery",
   ),
-  ...keysOf("transactions", "isolationLevel application offsetReset afterAbort autoCommit offsetFetch waitingCommits"),
-  ...keysOf("transactions", "refusedRecord epochAfterFailure epochAfterTransaction oldEpochError unknownIdError"),
-  ...keysOf("transactions", "highWatermarkReads failedStateWrite oldMarkerAnswer markerWithoutReplica"),
+  ...qualifyKeys(
+    "transactions",
+    "isolationLevel application offsetReset afterAbort autoCommit offsetFetch waitingCommits",
+  ),
+  ...qualifyKeys("transactions", "refusedRecord epochAfterFailure epochAfterTransaction oldEpochError unknownIdError"),
+  ...qualifyKeys("transactions", "highWatermarkReads failedStateWrite oldMarkerAnswer markerWithoutReplica"),
 ])
 
 const settingsInstead = new Map([
@@ -42,12 +49,12 @@ const settingsInstead = new Map([
 ])
 
 /** The rules of a release with some changes, and its version. `otherKeys` serve only to suggest a name. */
-export function openRulesOf(
+export function resolveServedRules(
   release: string | undefined,
   set: ReadonlyMap<string, string>,
   otherKeys: readonly string[],
-): { readonly rules: OpenRules; readonly version?: string } {
-  const idsOf = (name: ServedSystem): readonly string[] => ruleChoices(systemCalled(name)).map(({ id }) => id)
+): { readonly rules: ServedRules; readonly version?: string } {
+  const idsOf = (name: ServedSystem): readonly string[] => ruleChoices(findBuiltInSystem(name)).map(({ id }) => id)
   const valid = servedSystems.flatMap(idsOf).filter((id) => !withoutEffect.has(id) && !settingsInstead.has(id))
   for (const key of set.keys()) {
     if (settingsInstead.has(key)) throw new QuorateError("USAGE", `${key}: set ${settingsInstead.get(key)} instead`)
@@ -67,8 +74,8 @@ export function openRulesOf(
       "USAGE",
       "kraft.checkQuorum: evenAlone only keeps a single controller from starting. Choose on or off",
     )
-  const configOf = (name: ServedSystem, start: object) => {
-    const found = release === undefined ? undefined : profileOf(name, release)
+  const buildConfig = (name: ServedSystem, start: object) => {
+    const found = release === undefined ? undefined : findReleaseProfile(name, release)
     if (typeof found === "string") throw new QuorateError("USAGE", `kafka: ${found}`)
     const former = Object.entries(found?.profile.choices ?? {}).map(([id, { is }]) => [id, is] as const)
     const own = idsOf(name)
@@ -76,16 +83,16 @@ export function openRulesOf(
       .filter(([id]) => own.includes(id) && !withoutEffect.has(id))
       .map(([id, value]) => ({ text: `${id}=${value}`, path: id.split("."), value }))
     return {
-      config: override(systemCalled(name), systemCalled(name).config.parse(start), changes),
+      config: override(findBuiltInSystem(name), findBuiltInSystem(name).config.parse(start), changes),
       version: found?.profile.version,
     }
   }
-  const { config, version } = configOf("kraft", { transactions: {} })
-  const { group } = configOf("consumer-groups", {}).config as GroupsConfig
-  const { compaction } = configOf("compaction", {}).config as CompactionConfig
+  const { config, version } = buildConfig("kraft", { transactions: {} })
+  const { group } = buildConfig("consumer-groups", {}).config as GroupsConfig
+  const { compaction } = buildConfig("compaction", {}).config as CompactionConfig
   const isOldCoordinator = version !== undefined && Number.parseInt(version, 10) < 4
   return {
-    rules: openRules(config as KraftClusterConfig, { ...group, isOldCoordinator }, compaction),
+    rules: createServedRules(config as KraftClusterConfig, { ...group, isOldCoordinator }, compaction),
     ...(version && { version }),
   }
 }

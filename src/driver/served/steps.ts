@@ -2,7 +2,7 @@ import type { Action } from "../../engine/model.ts"
 import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { VoterId } from "../../model/kraft/quorum/voters.ts"
-import type { OpenCluster, OpenState } from "../../model/served/cluster.ts"
+import type { ServedModel, ServedState } from "../../model/served/cluster.ts"
 import type { Place } from "../../model/transactions/coordinator/writes.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { invariant } from "../../support/errors.ts"
@@ -15,7 +15,10 @@ type Newest = { readonly upTo: "newest" }
 type FollowerRequest = "Fetch" | "ListOffsets" | "OffsetsForLeaderEpoch"
 
 /** The actions that a fault or a timer starts, each with its choice. */
-export type Events = Record<"CrashBroker" | "ShutDownBroker" | "RestartBroker" | "RestartBrokerWithoutDisk", OfBroker> &
+export type ServedEvents = Record<
+  "CrashBroker" | "ShutDownBroker" | "RestartBroker" | "RestartBrokerWithoutDisk",
+  OfBroker
+> &
   Record<"ExpireSession" | "ExpireLostSession", OfBroker> &
   Record<"CrashController" | "RestartController", OfVoter> &
   Record<"ShrinkIsr" | "ShrinkIsrOfSlowFollower", ReplicaPair> &
@@ -44,21 +47,28 @@ type TransactionSteps = Record<"HandleInitProducerId" | "HandleAddPartitions" | 
   Record<"LoadCoordinator", OfBroker>
 
 /** All actions that a served cluster takes. */
-export type Steps = Events & QuorumSteps & ControlSteps & ReplicationSteps & TransactionSteps
+export type ServedSteps = ServedEvents & QuorumSteps & ControlSteps & ReplicationSteps & TransactionSteps
 
-function actionOf({ actions }: OpenCluster, name: keyof Steps): Action<OpenState> {
+function actionOf({ actions }: ServedModel, name: keyof ServedSteps): Action<ServedState> {
   const action = actions.get(name)
   if (action === undefined) invariant(false, `the model has no action ${name}`)
   return action
 }
 
-export const isPossible = <Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean =>
-  actionOf(open, name).guard(open.state, choice)
+export const isPossible = <Name extends keyof ServedSteps>(
+  cluster: ServedModel,
+  name: Name,
+  choice: ServedSteps[Name],
+): boolean => actionOf(cluster, name).guard(cluster.state, choice)
 
 /** Takes a step in place, if it is possible. */
-export function attempt<Name extends keyof Steps>(open: OpenCluster, name: Name, choice: Steps[Name]): boolean {
-  const action = actionOf(open, name)
-  if (!action.guard(open.state, choice)) return false
-  action.effect(open.state, choice)
+export function tryStep<Name extends keyof ServedSteps>(
+  cluster: ServedModel,
+  name: Name,
+  choice: ServedSteps[Name],
+): boolean {
+  const action = actionOf(cluster, name)
+  if (!action.guard(cluster.state, choice)) return false
+  action.effect(cluster.state, choice)
   return true
 }

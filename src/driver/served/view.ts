@@ -8,15 +8,15 @@ import type { Replica } from "../../model/broker/replica/state.ts"
 import { reachesController } from "../../model/kraft/brokers/reaches-controller.ts"
 import type { Kraft } from "../../model/kraft/kraft.ts"
 import { newestVersion } from "../../model/kraft/metadata-log.ts"
-import { lastOf, type Voter, type VoterId, voterIn } from "../../model/kraft/quorum/voters.ts"
-import type { Metadata } from "../../model/kraft/state.ts"
+import { lastVersionOf, type Voter, type VoterId, voterIn } from "../../model/kraft/quorum/voters.ts"
+import type { MetadataImage } from "../../model/kraft/state.ts"
 import { connected } from "../../model/network/channels.ts"
-import { type OpenCluster, outsideClient } from "../../model/served/cluster.ts"
+import { outsideClient, type ServedModel } from "../../model/served/cluster.ts"
 import type { Coordinator } from "../../model/transactions/state.ts"
-import { type Events, isPossible } from "./steps.ts"
+import { isPossible, type ServedEvents } from "./steps.ts"
 
 /** The metadata log and its readers. Each offset is one past the last batch, as in DescribeQuorum. */
-export interface QuorumView {
+export interface ServedQuorumView {
   /** The active controller. */
   readonly leader: VoterId | null
   readonly epoch: number
@@ -26,38 +26,38 @@ export interface QuorumView {
 }
 
 /** All that a server can read of a served cluster. Nothing here changes it. */
-export class ClusterView {
+export class ServedClusterView {
   /** The configuration, which the model's decisions take as an argument. */
   readonly kraft: Kraft
   readonly brokers: readonly BrokerId[]
   readonly controllers: readonly VoterId[]
-  readonly #open: OpenCluster
+  readonly #cluster: ServedModel
 
-  constructor(open: OpenCluster) {
-    this.#open = open
-    this.kraft = open.kraft
-    this.brokers = open.kraft.kafka.brokers
-    this.controllers = open.voters
+  constructor(cluster: ServedModel) {
+    this.#cluster = cluster
+    this.kraft = cluster.kraft
+    this.brokers = cluster.kraft.kafka.brokers
+    this.controllers = cluster.voters
   }
 
   /** What the active controller knows, or the last one knew. */
-  get metadata(): Metadata {
-    return newestVersion(this.#open.state).metadata
+  get metadata(): MetadataImage {
+    return newestVersion(this.#cluster.state).metadata
   }
 
   /** What a broker has read of it. */
-  metadataAt(broker: BrokerId): Metadata {
-    const { metadataLog, followers } = this.#open.state
+  metadataAt(broker: BrokerId): MetadataImage {
+    const { metadataLog, followers } = this.#cluster.state
     const position = followers[broker]?.position
     return metadataLog.versions.find(({ offset }) => offset === position)?.metadata ?? this.metadata
   }
 
   get nextTopicId(): number {
-    return this.#open.state.counters.topicIds + 1
+    return this.#cluster.state.counters.topicIds + 1
   }
 
-  get quorum(): QuorumView {
-    const { state } = this.#open
+  get quorum(): ServedQuorumView {
+    const { state } = this.#cluster
     const { isActive, voter = null, epoch } = state.controller
     return {
       leader: isActive ? voter : null,
@@ -65,7 +65,7 @@ export class ClusterView {
       highWatermark: state.metadataLog.committed + 1,
       voters: this.controllers.map((id) => {
         const { isUp, role } = voterIn(state, id)
-        return { id, isUp, role, logEnd: lastOf(state, id).offset + 1 }
+        return { id, isUp, role, logEnd: lastVersionOf(state, id).offset + 1 }
       }),
       observers: this.brokers.flatMap((id) => {
         const position = state.followers[id]?.position ?? null
@@ -75,52 +75,52 @@ export class ClusterView {
   }
 
   replica(broker: BrokerId, partition: PartitionName): Replica | null {
-    return this.#open.state.replicas[replicaName(broker, partition)] ?? null
+    return this.#cluster.state.replicas[replicaName(broker, partition)] ?? null
   }
 
   /** A consumer's fetch of one record. `kafka` carries its isolation level. */
   read(kafka: Kafka, broker: BrokerId, fetch: Parameters<typeof readRecord>[3]): ConsumerResult {
-    return readRecord(kafka, this.#open.state, broker, fetch)
+    return readRecord(kafka, this.#cluster.state, broker, fetch)
   }
 
   transactionCoordinator(broker: BrokerId): Coordinator | null {
-    return this.#open.state.coordinators[broker] ?? null
+    return this.#cluster.state.coordinators[broker] ?? null
   }
 
   isUp(broker: BrokerId): boolean {
-    return isUp(this.#open.state, broker)
+    return isUp(this.#cluster.state, broker)
   }
 
   isServing(broker: BrokerId): boolean {
-    return isServing(this.#open.state, broker)
+    return isServing(this.#cluster.state, broker)
   }
 
   /** Whether clients can connect. */
   isReachable(broker: BrokerId): boolean {
-    return this.isServing(broker) && connected(this.#open.state.links, outsideClient, brokerProcess(broker))
+    return this.isServing(broker) && connected(this.#cluster.state.links, outsideClient, brokerProcess(broker))
   }
 
   reachesController(broker: BrokerId): boolean {
-    return reachesController(this.kraft, this.#open.state, broker)
+    return reachesController(this.kraft, this.#cluster.state, broker)
   }
 
   /** A value that stays the same until the process of the broker stops or starts. */
-  lifeOf(broker: BrokerId): unknown {
-    return this.#open.state.brokers[broker]
+  incarnationOf(broker: BrokerId): unknown {
+    return this.#cluster.state.brokers[broker]
   }
 
-  canHappen<Name extends keyof Events>(name: Name, choice: Events[Name]): boolean {
-    return isPossible(this.#open, name, choice as never)
+  canHappen<Name extends keyof ServedEvents>(name: Name, choice: ServedEvents[Name]): boolean {
+    return isPossible(this.#cluster, name, choice as never)
   }
 
   /** The numbers of the batches that a log or a message still names. */
   liveBatches(): ReadonlySet<number | undefined> {
-    const { replicas, calls } = this.#open.state
+    const { replicas, calls } = this.#cluster.state
     const named = new Set<number | undefined>()
     for (const { log, logStart } of Object.values(replicas).filter((one) => one !== null))
       for (let at = log.length - 1; at >= logStart; at -= 1 + (log[at]?.offsetDelta ?? 0)) named.add(log[at]?.value)
     for (const call of Object.values(calls)) if (call?.request.kind === "Produce") named.add(call.request.written.value)
-    for (const one of [...this.#open.fetches.values()].flatMap((channels) => Object.values(channels).flat()))
+    for (const one of [...this.#cluster.fetches.values()].flatMap((channels) => Object.values(channels).flat()))
       if ("result" in one && "entry" in one.result) named.add(one.result.entry?.value)
     return named
   }

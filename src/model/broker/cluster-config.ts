@@ -1,44 +1,44 @@
 import * as z from "zod"
-import { most } from "../budgets.ts"
+import { budgetSchema } from "../budgets.ts"
 import { upTo } from "../up-to.ts"
 import { brokerProcess, clientProcess } from "./names.ts"
 
 /** The budgets that both modes have: how often each fault and change can happen in one run. Healing has no budget. */
 export const sharedBudgets = z.strictObject({
-  sessionExpiries: most(1, "The session of a running broker expires"),
-  cuts: most(2, "A network partition blocks the link between two processes in one direction"),
-  brokerCrashes: most(2, "A broker crashes"),
-  controlledShutdowns: most(0, "A broker does a controlled shutdown, which moves its leaderships first"),
-  lostTails: most(0, "A broker restarts without the last record of each log"),
-  lostDisks: most(0, "A broker restarts with empty disks"),
-  diskFailures: most(
+  sessionExpiries: budgetSchema(1, "The session of a running broker expires"),
+  cuts: budgetSchema(2, "A network partition blocks the link between two processes in one direction"),
+  brokerCrashes: budgetSchema(2, "A broker crashes"),
+  controlledShutdowns: budgetSchema(0, "A broker does a controlled shutdown, which moves its leaderships first"),
+  lostTails: budgetSchema(0, "A broker restarts without the last record of each log"),
+  lostDisks: budgetSchema(0, "A broker restarts with empty disks"),
+  diskFailures: budgetSchema(
     0,
     "A disk with one replica of a running broker fails. It works again after a restart of the broker.",
   ),
-  slowFollowers: most(1, "A leader removes a slow but live follower from the ISR"),
-  records: most(4, "A client produces a record"),
-  retentions: most(0, "A replica deletes its oldest record by retention. Not with `transactions`."),
-  recordDeletions: most(
+  slowFollowers: budgetSchema(1, "A leader removes a slow but live follower from the ISR"),
+  records: budgetSchema(4, "A client produces a record"),
+  retentions: budgetSchema(0, "A replica deletes its oldest record by retention. Not with `transactions`."),
+  recordDeletions: budgetSchema(
     0,
     "An administrator deletes the records of a partition up to its high watermark. Not with `transactions`.",
   ),
-  offsetLookups: most(0, "A consumer looks up the latest offset of a partition"),
-  topicsCreated: most(1, "A topic is created"),
-  missingTopicsCreated: most(
+  offsetLookups: budgetSchema(0, "A consumer looks up the latest offset of a partition"),
+  topicsCreated: budgetSchema(1, "A topic is created"),
+  missingTopicsCreated: budgetSchema(
     0,
     "A client requests a topic that does not exist, such as one that was deleted, which creates it. Only with `kafka.autoCreateTopics: on`.",
   ),
-  topicsDeleted: most(1, "A topic is deleted"),
-  topicsExpanded: most(0, "Partitions are added to a topic"),
-  configsAltered: most(1, "min.insync.replicas of a topic is changed"),
-  preferredElections: most(1, "A preferred leader election runs for a partition"),
-  uncleanElections: most(
+  topicsDeleted: budgetSchema(1, "A topic is deleted"),
+  topicsExpanded: budgetSchema(0, "Partitions are added to a topic"),
+  configsAltered: budgetSchema(1, "min.insync.replicas of a topic is changed"),
+  preferredElections: budgetSchema(1, "A preferred leader election runs for a partition"),
+  uncleanElections: budgetSchema(
     0,
     "An administrator requests an unclean election: any live replica can lead a partition that has no leader. The records that it lacks are lost.",
   ),
-  reassignments: most(0, "A reassignment of one partition is started or cancelled"),
-  brokersAdded: most(0, "A spare broker is added"),
-  brokersRemoved: most(0, "A broker is removed permanently"),
+  reassignments: budgetSchema(0, "A reassignment of one partition is started or cancelled"),
+  brokersAdded: budgetSchema(0, "A spare broker is added"),
+  brokersRemoved: budgetSchema(0, "A broker is removed permanently"),
 })
 
 /** Where runs begin. */
@@ -58,7 +58,7 @@ export const inFlight = z
   )
 
 /** The brokers and clients of a configuration, by name. */
-export const processesOf = ({
+export const listProcessNames = ({
   brokers,
   spareBrokers,
   clients,

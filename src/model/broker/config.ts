@@ -7,13 +7,18 @@ import { sharedChoices } from "./behaviour/index.ts"
 import { partitionName } from "./names.ts"
 import type { StoredIsr } from "./replica/stored-isr.ts"
 import type { BrokerId, PartitionName, Replica, TopicName } from "./state.ts"
-import { count, partitionsAtMost, type TopicConfig, topicsConfig } from "./topics-config.ts"
+import { countSchema, partitionsAtMost, type TopicConfig, topicsConfig } from "./topics-config.ts"
 
 /** The keys under `kafka` that both modes have: sizes, settings of clients, and choices. */
 export const brokersAndClients = z.strictObject({
-  brokers: count(1, 7, 3, "The number of brokers at the start. Their ids are 1, 2, …"),
-  spareBrokers: count(0, 6, 0, "The number of brokers that can be added during a run. They have the ids that follow."),
-  clients: count(0, 3, 1, "The number of clients. Each is a producer and a consumer."),
+  brokers: countSchema(1, 7, 3, "The number of brokers at the start. Their ids are 1, 2, …"),
+  spareBrokers: countSchema(
+    0,
+    6,
+    0,
+    "The number of brokers that can be added during a run. They have the ids that follow.",
+  ),
+  clients: countSchema(0, 3, 1, "The number of clients. Each is a producer and a consumer."),
   topics: topicsConfig,
   producer: choice(
     { givesUp: "setting", retries: "setting", idempotent: "setting" },
@@ -26,7 +31,7 @@ export const brokersAndClients = z.strictObject({
     .describe(
       "The values of acks that a producer can use, unless it is idempotent. Fewer values leave fewer states to search.",
     ),
-  produceRequests: count(
+  produceRequests: countSchema(
     1,
     5,
     1,
@@ -71,16 +76,16 @@ export const brokersAndClients = z.strictObject({
 const fixed = z.object(fixedInKraft)
 
 /** All that the shared broker and clients read of a configuration. */
-export type Behaviour = z.output<typeof brokersAndClients> & z.output<typeof fixed>
+export type BrokerBehaviour = z.output<typeof brokersAndClients> & z.output<typeof fixed>
 
 /** Adds the current behaviour for the choices that KRaft does not offer. */
-export const withFixedChoices = (config: z.output<typeof brokersAndClients>): Behaviour => ({
+export const withFixedChoices = (config: z.output<typeof brokersAndClients>): BrokerBehaviour => ({
   ...fixed.parse({}),
   ...config,
 })
 
 /** The Kafka part of a cluster, as its actions use it. */
-export interface Kafka<B extends Behaviour = Behaviour> {
+export interface Kafka<B extends BrokerBehaviour = BrokerBehaviour> {
   readonly storedIsr: StoredIsr
   /** Whether followers name the topic by its id. With ZooKeeper, a name is free only when all brokers have deleted the topic. */
   readonly sendsTopicIds: boolean
@@ -126,7 +131,7 @@ export function topicConfig({ topicConfigs }: Kafka, topicName: TopicName): Inte
   return found
 }
 
-export function kafkaFrom<B extends Behaviour>(
+export function createKafka<B extends BrokerBehaviour>(
   config: B,
   storedIsr: StoredIsr,
   {

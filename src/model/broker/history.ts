@@ -2,20 +2,20 @@ import type { ProcessName } from "../network/state.ts"
 import type { BrokerId, PartitionName, TopicName } from "./ids.ts"
 
 /** What tells records that were committed after a data loss from the lost ones. */
-export interface AfterLoss {
+export interface CommitAfterLoss {
   /** The leader epoch of the committed record, or of a later one that was read from the same log. Absent unless an in-sync replica had lost data before. */
   readonly committedEpoch?: number
 }
 
 /** A record as a consumer has read it. */
-export interface ReadRecord extends AfterLoss {
+export interface ReadRecord extends CommitAfterLoss {
   readonly topicId: number
   readonly offset: number
   readonly value: number
 }
 
 /** An acknowledged record. */
-export interface Acknowledged extends AfterLoss {
+export interface AcknowledgedRecord extends CommitAfterLoss {
   readonly topicId: number
   readonly offset: number
   readonly value: number
@@ -34,7 +34,7 @@ export interface UnnoticedRead extends ReadRecord {
 }
 
 /** The reassignments of a partition. */
-export interface Reassigned {
+export interface ReassignmentHistory {
   readonly topicId: number
   /** The target that was accepted last, and the targets that were requested after it. */
   readonly asked: readonly (readonly BrokerId[])[]
@@ -45,16 +45,18 @@ export interface Reassigned {
 /** Facts that no process knows. They are recorded for the properties. Guards and choices never read them. */
 export interface KafkaHistory {
   /** Records acknowledged with acks=all, by partition. */
-  readonly acknowledged: Readonly<Record<PartitionName, readonly Acknowledged[]>>
+  readonly acknowledged: Readonly<Record<PartitionName, readonly AcknowledgedRecord[]>>
   /** Records acknowledged with acks=1, by partition. Absent unless the configuration asks for it. */
-  readonly acknowledgedByLeader?: Readonly<Record<PartitionName, readonly Acknowledged[]>>
+  readonly acknowledgedByLeader?: Readonly<Record<PartitionName, readonly AcknowledgedRecord[]>>
   /** Records that consumers have read, by partition. */
   readonly consumed: Readonly<Record<PartitionName, readonly ReadRecord[]>>
   /** The last record that a client has read, by client and partition. */
   readonly lastRead: Readonly<Record<string, ReadRecord>>
   readonly unnoticed: readonly UnnoticedRead[]
   /** The latest offset that a client has last received, by client and partition. */
-  readonly latestOffsets: Readonly<Record<string, AfterLoss & { readonly topicId: number; readonly offset: number }>>
+  readonly latestOffsets: Readonly<
+    Record<string, CommitAfterLoss & { readonly topicId: number; readonly offset: number }>
+  >
   /** Acknowledgements with acks=all of records that fewer than `min.insync.replicas` replicas held. */
   readonly thinAcknowledgements: readonly {
     readonly partition: PartitionName
@@ -92,7 +94,7 @@ export interface KafkaHistory {
   readonly rewritten: readonly string[]
   /** Brokers that have lost records in a restart. With KRaft, only until their next registration is committed. */
   readonly lossy: readonly BrokerId[]
-  readonly reassigned: Readonly<Record<PartitionName, Reassigned>>
+  readonly reassigned: Readonly<Record<PartitionName, ReassignmentHistory>>
   /** The ids of topics whose deletion is complete. */
   readonly deletedTopicIds: readonly number[]
   /** Topics that were deleted, and that exist again because a client asked for them. Absent until that happens. */

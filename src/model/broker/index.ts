@@ -9,28 +9,28 @@
  * - `descriptions/`: the text of a trace's timeline.
  */
 
-export { freshBroker } from "./actions/brokers/lifecycle.ts"
+export { newBroker } from "./actions/brokers/lifecycle.ts"
 export { shutdownOrder, withShutdownOrder } from "./actions/brokers/shutdown-order.ts"
-export { brokersAndClients, type Kafka, kafkaFrom, withFixedChoices } from "./config.ts"
+export { brokersAndClients, createKafka, type Kafka, withFixedChoices } from "./config.ts"
 export * from "./decisions/high-watermark.ts"
 export * from "./decisions/leader-election.ts"
 export * from "./decisions/leader-epochs.ts"
 export * from "./decisions/reassignment.ts"
 export * from "./decisions/replica-assignment.ts"
-export { kafkaDeeds, kafkaStory } from "./descriptions/index.ts"
+export { createKafkaTimeline, kafkaStepDescriptions } from "./descriptions/index.ts"
 export {
   assignmentFunction,
-  coldDataPlane,
   dataPlaneComponents,
   initialTopics,
   newClient,
+  newColdDataPlane,
   noKafkaHistory,
 } from "./initial.ts"
 export * from "./names.ts"
 export { promptBetweenBrokersAndClients } from "./prompt-groups.ts"
 export { noReplacedProcesses, startsSecondProcess } from "./replaced-process.ts"
 export type { StoredIsr } from "./replica/stored-isr.ts"
-export { startState, withExpiredMetadata } from "./start-states.ts"
+export { computeStartState, withExpiredMetadata } from "./start-states.ts"
 export type * from "./state.ts"
 export type * from "./stored-metadata.ts"
-export { mistakesInTopics } from "./topics-config.ts"
+export { findTopicErrors } from "./topics-config.ts"

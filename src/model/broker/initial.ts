@@ -1,11 +1,11 @@
 import { emptyChannels } from "../network/channels.ts"
 import { allLinks, linkName } from "../network/state.ts"
-import { freshBroker } from "./actions/brokers/lifecycle.ts"
+import { newBroker } from "./actions/brokers/lifecycle.ts"
 import { type Kafka, topicConfig } from "./config.ts"
 import { assignReplicas, assignWithRepetition } from "./decisions/replica-assignment.ts"
 import type { KafkaHistory } from "./history.ts"
 import { brokerProcess, clientProcess, partitionName, replicaName } from "./names.ts"
-import type { BrokerId, Client, DataPlane, TopicName } from "./state.ts"
+import type { BrokerId, DataPlane, KafkaClientState, TopicName } from "./state.ts"
 
 /** How the data plane splits into components. */
 export const dataPlaneComponents = {
@@ -27,7 +27,7 @@ export const assignmentFunction = ({ behaviour }: Kafka): typeof assignReplicas 
   behaviour.replicaAssignment === "rackUnaware" ? assignReplicas : assignWithRepetition
 
 /** Internal topics come last, so that they move no other topic. */
-const existing = (kafka: Kafka) =>
+const listExistingTopics = (kafka: Kafka) =>
   [...new Set([...kafka.userTopics, ...kafka.topics])].filter((topic) => topicConfig(kafka, topic).exists)
 
 interface InitialTopic {
@@ -40,7 +40,7 @@ interface InitialTopic {
 /** The topics that exist at the start, with the replicas of each partition. */
 export function initialTopics(kafka: Kafka): readonly InitialTopic[] {
   const brokers = kafka.initialBrokers
-  return existing(kafka).map((topic, index) => {
+  return listExistingTopics(kafka).map((topic, index) => {
     const {
       partitions,
       replicationFactor,
@@ -57,7 +57,7 @@ export function initialTopics(kafka: Kafka): readonly InitialTopic[] {
 }
 
 /** A client that has just been started. */
-export const newClient: Client = {
+export const newClient: KafkaClientState = {
   metadata: null,
   stale: false,
   outstanding: { producer: null, consumer: null },
@@ -69,7 +69,7 @@ export const newClient: Client = {
 }
 
 /** Consumers have read the partitions that exist at the start before, so they have a position there. */
-const firstPositions = (kafka: Kafka): Client["positions"] =>
+const firstPositions = (kafka: Kafka): KafkaClientState["positions"] =>
   Object.fromEntries(
     initialTopics(kafka).flatMap(({ topic, assignment }) =>
       assignment.map((_, index) => [partitionName(topic, index), 0]),
@@ -77,7 +77,7 @@ const firstPositions = (kafka: Kafka): Client["positions"] =>
   )
 
 /** What brokers and clients are when all of them have just been started. */
-export function coldDataPlane(kafka: Kafka): ColdDataPlane {
+export function newColdDataPlane(kafka: Kafka): ColdDataPlane {
   const { brokers, initialBrokers, clients, partitions } = kafka
   const byBroker = <T>(value: (broker: BrokerId) => T): Record<BrokerId, T> =>
     Object.fromEntries(brokers.map((broker) => [broker, value(broker)]))
@@ -90,7 +90,7 @@ export function coldDataPlane(kafka: Kafka): ColdDataPlane {
   )
   const positions = kafka.behaviour.offsetReset === "latest" ? firstPositions(kafka) : {}
   return {
-    brokers: byBroker((broker) => ({ ...freshBroker(), status: initialBrokers.includes(broker) ? "up" : "absent" })),
+    brokers: byBroker((broker) => ({ ...newBroker(), status: initialBrokers.includes(broker) ? "up" : "absent" })),
     metadata: byBroker(() => ({ controller: null, brokers: [], partitions: {} })),
     replicas: Object.fromEntries(
       brokers.flatMap((broker) => partitions.map((partition) => [replicaName(broker, partition), null])),
@@ -99,7 +99,7 @@ export function coldDataPlane(kafka: Kafka): ColdDataPlane {
     clients: Object.fromEntries(clients.map((client) => [clientProcess(client), { ...newClient, positions }])),
     fetchChannels: emptyChannels(allLinks(processes)),
     clientChannels: emptyChannels(toClients),
-    counters: { topicIds: existing(kafka).length, records: 0 },
+    counters: { topicIds: listExistingTopics(kafka).length, records: 0 },
   }
 }
 

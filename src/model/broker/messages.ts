@@ -1,4 +1,4 @@
-import type { BrokerId, DeletedBatch, Entry, Metadata, PartitionName, ProducerStamp } from "./state.ts"
+import type { BrokerId, CachedMetadata, DeletedBatch, PartitionName, ProducerStamp, ReplicaLogEntry } from "./state.ts"
 
 /** The state of one partition in a LeaderAndIsr request. */
 export interface PartitionState {
@@ -67,7 +67,7 @@ export type ControllerMessage =
 export type FetchError = "NOT_LEADER" | "FENCED_LEADER_EPOCH" | "UNKNOWN_LEADER_EPOCH" | "OFFSET_OUT_OF_RANGE"
 
 /** An epoch, and the offset at which it ends. */
-export interface EpochEnd {
+export interface EpochEndOffset {
   readonly epoch: number
   readonly endOffset: number
 }
@@ -104,12 +104,12 @@ export type FetchMessage =
       readonly leaderEpoch: number | null
       readonly result:
         | { readonly error: FetchError }
-        | { readonly diverging: EpochEnd; readonly highWatermark: number; readonly logStart?: number }
+        | { readonly diverging: EpochEndOffset; readonly highWatermark: number; readonly logStart?: number }
         | {
             /** Placeholders for the offsets before `entry` that compaction has freed. */
-            readonly gap?: readonly Entry[]
-            readonly entry: Entry | null
-            readonly more?: readonly Entry[]
+            readonly gap?: readonly ReplicaLogEntry[]
+            readonly entry: ReplicaLogEntry | null
+            readonly more?: readonly ReplicaLogEntry[]
             readonly highWatermark: number
             readonly logStart: number
           }
@@ -139,10 +139,10 @@ export type FetchMessage =
       readonly partition: PartitionName
       readonly topicId?: number
       readonly leaderEpoch: number | null
-      readonly result: { readonly error: FetchError } | { readonly end: EpochEnd | null }
+      readonly result: { readonly error: FetchError } | { readonly end: EpochEndOffset | null }
     }
 
-export type Acks = "0" | "1" | "all"
+export type AcksSetting = "0" | "1" | "all"
 
 export type ProduceError =
   | "NOT_LEADER"
@@ -167,14 +167,14 @@ export type ConsumerResult =
 /** Messages from a client to a broker, and the responses. */
 export type ClientMessage =
   | { readonly kind: "Metadata" }
-  | { readonly kind: "MetadataResponse"; readonly metadata: Metadata }
+  | { readonly kind: "MetadataResponse"; readonly metadata: CachedMetadata }
   | {
       readonly kind: "Produce"
       readonly partition: PartitionName
       readonly value: number
       /** The other records of the batch. */
       readonly more?: readonly number[]
-      readonly acks: Acks
+      readonly acks: AcksSetting
       readonly stamp?: ProducerStamp
       /** Set if a producer with `pipelining` has closed the connection of this request. */
       readonly isAbandoned?: true
@@ -216,5 +216,5 @@ export type ClientMessage =
       readonly kind: "ConsumerOffsetsForLeaderEpochResponse"
       readonly partition: PartitionName
       readonly offset: number
-      readonly result: { readonly error: FetchError } | { readonly end: EpochEnd | null }
+      readonly result: { readonly error: FetchError } | { readonly end: EpochEndOffset | null }
     }

@@ -1,10 +1,10 @@
 import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { Step } from "../../engine/index.ts"
-import { affords, type Budgets } from "../budgets.ts"
-import { ends, linkName } from "../network/state.ts"
+import { type Budgets, hasBudget } from "../budgets.ts"
+import { linkName, splitLink } from "../network/state.ts"
 import { loseData } from "./actions/brokers/data-loss.ts"
-import type { Processes } from "./actions/brokers/lifecycle.ts"
+import type { BrokerLifecycle } from "./actions/brokers/lifecycle.ts"
 import type { Kafka } from "./config.ts"
 import { brokerProcess, clientProcess, replicaName } from "./names.ts"
 import type { BrokerId, DataPlane, ReplacedProcess } from "./state.ts"
@@ -12,7 +12,7 @@ import type { StoredMetadata } from "./stored-metadata.ts"
 
 /** The list of replaced processes at the start. A state has it only if a second process can start. */
 export const noReplacedProcesses = (budgets: Budgets): Pick<DataPlane, "replaced"> =>
-  affords({ budgets }, "secondBrokers") ? { replaced: [] } : {}
+  hasBudget({ budgets }, "secondBrokers") ? { replaced: [] } : {}
 
 /** Whether a step starts a second process with a broker's id. The broker can then be another process than before the step. */
 export const startsSecondProcess = ({ action, choice }: Step, broker: BrokerId): boolean =>
@@ -22,7 +22,7 @@ export const startsSecondProcess = ({ action, choice }: Step, broker: BrokerId):
 export type BrokerProcesses = Pick<DataPlane, "brokers" | "metadata" | "replicas" | "replaced" | "newestReplicas">
 
 /** The old processes that a client is connected to. */
-export const reachedBy = ({ replaced = [] }: BrokerProcesses, client: number): readonly ReplacedProcess[] =>
+export const findOldProcesses = ({ replaced = [] }: BrokerProcesses, client: number): readonly ReplacedProcess[] =>
   replaced.filter(({ clients }) => clients.includes(client))
 
 /** A view of a state in which an old process has its id. Changes to its replicas reach the state. */
@@ -42,10 +42,10 @@ export function replaceProcess<S extends DataPlane>(
   kafka: Kafka,
   draft: Draft<S>,
   broker: BrokerId,
-  processes: Processes<S>,
+  processes: BrokerLifecycle<S>,
 ): void {
   const plane = draft as Draft<DataPlane>
-  const old = snapshotOf(kafka, plane, broker)
+  const old = snapshotProcess(kafka, plane, broker)
   const requests = old.clients.map((client) => {
     const link = linkName(clientProcess(client), brokerProcess(broker))
     return [link, current(plane.clientChannels[link] ?? [])]
@@ -73,11 +73,11 @@ const withOthersInSync = (metadata: StoredMetadata, broker: BrokerId): StoredMet
 })
 
 /** A broker's process as it is now, with the clients that have its address. */
-function snapshotOf(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId): ReplacedProcess {
+function snapshotProcess(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId): ReplacedProcess {
   const names = kafka.partitions.map((partition) => replicaName(broker, partition))
   const isConnected = (client: number): boolean =>
     draft.clients[clientProcess(client)]?.metadata?.brokers.includes(broker) === true &&
-    !reachedBy(draft, client).some((earlier) => earlier.broker === broker)
+    !findOldProcesses(draft, client).some((earlier) => earlier.broker === broker)
   return {
     broker,
     clients: kafka.clients.filter(isConnected),
@@ -91,7 +91,7 @@ function snapshotOf(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId): Re
 function healServerLinks(kafka: Kafka, { links }: Draft<DataPlane>, broker: BrokerId): void {
   const clients = kafka.clients.map(clientProcess)
   for (const link of Object.keys(links)) {
-    const both = Object.values(ends(link))
+    const both = Object.values(splitLink(link))
     if (both.includes(brokerProcess(broker)) && !both.some((end) => clients.includes(end))) links[link] = true
   }
 }

@@ -1,7 +1,7 @@
 import type { BrokerId } from "./ids.ts"
 
 /** The settings of a topic that the model knows. */
-export interface TopicSettings {
+export interface AdminTopicSettings {
   readonly minInsyncReplicas: number
   readonly uncleanElection: boolean
 }
@@ -10,11 +10,11 @@ export interface TopicSettings {
 export type AdminRequest =
   | { readonly is: "reassign"; readonly partition?: number; readonly replicas: readonly BrokerId[] }
   | { readonly is: "cancel" | "elect-preferred" | "elect-unclean"; readonly partition?: number }
-  | ({ readonly is: "configure" } & Partial<TopicSettings>)
+  | ({ readonly is: "configure" } & Partial<AdminTopicSettings>)
   /** Without `replicas`, Kafka places the new partition. */
   | { readonly is: "add-partition"; readonly replicas?: readonly BrokerId[] }
   /** `assignment` has the replicas of each partition. */
-  | ({ readonly is: "create"; readonly assignment: readonly (readonly BrokerId[])[] } & TopicSettings)
+  | ({ readonly is: "create"; readonly assignment: readonly (readonly BrokerId[])[] } & AdminTopicSettings)
   | { readonly is: "delete" }
 
 /** The result of an admin request. */

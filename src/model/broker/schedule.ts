@@ -1,7 +1,7 @@
-import { words } from "../schedule.ts"
+import { splitWords } from "../schedule.ts"
 
 /** The fixed order of the steps between followers, leaders and clients. See `inFixedOrder`. */
-export const dataPlaneSchedule = words(`
+export const dataPlaneSchedule = splitWords(`
   HandleFetch HandleFetchResponse TruncateDiverged HandleOffsetsForLeaderEpoch HandleOffsetsForLeaderEpochResponse
   HandleListOffsets HandleListOffsetsResponse RetryFetch ShrinkIsr RetryProduce HandleProduce HandleProduceResponse
   ConnectionTimesOut Consume HandleConsumerFetch HandleConsumerFetchResponse HandleConsumerListOffsets

@@ -1,13 +1,13 @@
 import type { Draft } from "immer"
 import { heal } from "../../engine/healing.ts"
 import { changed, initialState, type Model } from "../../engine/index.ts"
-import { errorWithRules, hasRules } from "../blame-rules.ts"
+import { hasRules, newRulesError } from "../blame-rules.ts"
 import type { Rules } from "../rules.ts"
-import { freshBroker } from "./actions/brokers/lifecycle.ts"
+import { newBroker } from "./actions/brokers/lifecycle.ts"
 import type { BrokerId, DataPlane } from "./state.ts"
 
 /** The states at which runs can start. */
-export type Start = "cold" | "settled" | "returning" | "restarted"
+export type ClusterStart = "cold" | "settled" | "returning" | "restarted"
 
 /** The number of steps within which every cluster that can be configured comes to rest after a cold start. */
 const settlingStepsMax = 20_000
@@ -28,10 +28,10 @@ export function withExpiredMetadata<S extends DataPlane>(state: S): S {
   })
 }
 
-function atRest<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S {
+function runUntilSettled<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S {
   const { state, settled, steps } = heal(model, from, settlingStepsMax)
   if (!settled && hasRules(rules))
-    throw errorWithRules(
+    throw newRulesError(
       rules,
       `the cluster never finishes starting, even without faults: ${steps.at(-1)?.action} still happens after ${steps.length} steps. Set start=cold to see such a run`,
     )
@@ -43,20 +43,20 @@ function atRest<S extends DataPlane>(model: Model<S>, rules: Rules, from: S): S 
  * The state at which runs start, from a model that starts cold. A cluster at rest is not written down; it is reached by running
  * the model.
  */
-export function startState<S extends DataPlane>(
-  start: Start,
+export function computeStartState<S extends DataPlane>(
+  start: ClusterStart,
   cold: Model<S>,
   rules: Rules,
   startBroker: (draft: Draft<S>, broker: BrokerId) => void,
   forgetBroker: (draft: Draft<S>, broker: BrokerId) => void = () => {},
 ): S {
   if (start === "cold") return initialState(cold)
-  if (start === "settled") return atRest(cold, rules, initialState(cold))
+  if (start === "settled") return runUntilSettled(cold, rules, initialState(cold))
   const others = changed(initialState(cold), (draft) => {
     const brokers: Record<BrokerId, unknown> = draft.brokers
-    brokers[1] = { ...freshBroker(), status: "absent" }
+    brokers[1] = { ...newBroker(), status: "absent" }
     forgetBroker(draft, 1)
   })
-  const returning = changed(atRest(cold, rules, others), (draft) => startBroker(draft, 1))
-  return start === "returning" ? returning : atRest(cold, rules, returning)
+  const returning = changed(runUntilSettled(cold, rules, others), (draft) => startBroker(draft, 1))
+  return start === "returning" ? returning : runUntilSettled(cold, rules, returning)
 }

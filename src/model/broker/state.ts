@@ -1,40 +1,40 @@
 import type { Budgets } from "../budgets.ts"
 import type { Channels, Links, ProcessName } from "../network/state.ts"
-import type { Client } from "./client/state.ts"
+import type { KafkaClientState } from "./client/state.ts"
 import type { KafkaHistory } from "./history.ts"
 import type { BrokerId, PartitionName, ReplicaName, TopicName } from "./ids.ts"
 import type { ClientMessage, FetchMessage, IsrChange } from "./messages.ts"
 import type { Replica } from "./replica/state.ts"
 
-export type { Batch, Client, Outstanding } from "./client/state.ts"
+export type { KafkaClientState, OutstandingRequest, ProducerBatch } from "./client/state.ts"
 export type { ReadRecord } from "./history.ts"
 export type { BrokerId, PartitionName, ReplicaName, TopicName } from "./ids.ts"
 export type {
   DeletedBatch,
-  Entry,
   EpochStart,
-  Fetcher,
   Leadership,
   ProducerStamp,
   Replica,
+  ReplicaFetcher,
+  ReplicaLogEntry,
   WaitingProduce,
 } from "./replica/state.ts"
 
 /** One partition in the metadata of a broker or client. */
-export interface PartitionMetadata {
+export interface CachedPartition {
   readonly topicId: number
   readonly leader: BrokerId | null
   readonly leaderEpoch: number
 }
 
 /** What a broker or client knows about the cluster. It may be out of date. */
-export interface Metadata {
+export interface CachedMetadata {
   readonly brokers: readonly BrokerId[]
-  readonly partitions: Readonly<Record<PartitionName, PartitionMetadata>>
+  readonly partitions: Readonly<Record<PartitionName, CachedPartition>>
 }
 
 /** A broker's metadata, with the controller that has sent the last update. Null before the first one. */
-export interface BrokerMetadata extends Metadata {
+export interface BrokerMetadata extends CachedMetadata {
   readonly controller: BrokerId | null
 }
 
@@ -49,7 +49,7 @@ export interface IsrUpdate {
   readonly inFlight: { readonly change: IsrChange; readonly to: BrokerId; readonly brokerEpoch: number } | null
 }
 
-export interface Broker {
+export interface BrokerState {
   /**
    * `absent` before the broker is added, and `removed` once it is gone for good. A `crashed` process can be restarted.
    */
@@ -83,7 +83,7 @@ export interface Broker {
 export interface ReplacedProcess {
   readonly broker: BrokerId
   readonly clients: readonly number[]
-  readonly process: Broker
+  readonly process: BrokerState
   readonly metadata: BrokerMetadata
   readonly replicas: Readonly<Record<ReplicaName, Replica | null>>
 }
@@ -95,12 +95,12 @@ export interface ReplacedProcess {
 export interface DataPlane {
   readonly links: Links
   readonly budgets: Budgets
-  readonly brokers: Readonly<Record<BrokerId, Broker>>
+  readonly brokers: Readonly<Record<BrokerId, BrokerState>>
   readonly metadata: Readonly<Record<BrokerId, BrokerMetadata>>
   readonly replicas: Readonly<Record<ReplicaName, Replica | null>>
   /** The high watermarks that each broker has on disk, by partition. */
   readonly checkpoints: Readonly<Record<BrokerId, Readonly<Record<PartitionName, number>>>>
-  readonly clients: Readonly<Record<ProcessName, Client>>
+  readonly clients: Readonly<Record<ProcessName, KafkaClientState>>
   readonly fetchChannels: Channels<FetchMessage>
   readonly clientChannels: Channels<ClientMessage>
   /** Only where `budgets.secondBrokers` lets a second process start. */

@@ -1,7 +1,7 @@
 import type { BrokerId, PartitionName, TopicName } from "./ids.ts"
 
 /** A partition, as it is stored in the cluster's metadata. */
-export interface Stored {
+export interface CommittedPartition {
   readonly partition: PartitionName
   readonly topicId: number
   readonly leader: BrokerId | null
@@ -38,7 +38,7 @@ export interface StoredMetadata {
   readonly brokers: Readonly<Record<BrokerId, number>>
   readonly topics: Readonly<Record<TopicName, StoredMetadataOfTopic>>
   /** The partitions that have a state. */
-  readonly partitions: readonly Stored[]
+  readonly partitions: readonly CommittedPartition[]
   /** It rises with each controller that is elected. */
   readonly controllerEpoch: number
   /** The broker that is the controller, and when it was elected. Absent if no broker can be. */

@@ -1,6 +1,6 @@
 import type { TopicConfig } from "./topics-config.ts"
 
-interface Swept {
+interface SweptConfig {
   readonly prompt: readonly string[]
   readonly transactions?: object | undefined
   readonly kafka: { readonly brokers: number; readonly topics: Readonly<Record<string, TopicConfig>> }
@@ -10,7 +10,10 @@ interface Swept {
  * How the sweep makes a cluster small enough for exhaustive searches: one partition, few records, and only one group of messages
  * that takes its time. `promptGroups` has the other groups for each search. What the scenario makes prompt stays so.
  */
-export function sweepOf({ prompt, kafka, transactions }: Swept, promptGroups: readonly (readonly string[])[]) {
+export function planClusterSweep(
+  { prompt, kafka, transactions }: SweptConfig,
+  promptGroups: readonly (readonly string[])[],
+) {
   const withPrompt = (...groups: readonly string[]) => ({
     prompt: [...new Set([...prompt, "clients", "checkpoints", ...groups])].sort(),
   })

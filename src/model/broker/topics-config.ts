@@ -1,12 +1,12 @@
 import * as z from "zod"
 
 /** A whole number in a configuration, with its limits and its default. */
-export const count = (least: number, most: number, standard: number, about: string) =>
-  z.number().int().min(least).max(most).default(standard).describe(about)
+export const countSchema = (least: number, most: number, defaultValue: number, about: string) =>
+  z.number().int().min(least).max(most).default(defaultValue).describe(about)
 
 const topic = z
   .strictObject({
-    partitions: count(1, 8, 1, "The number of partitions when the topic is created"),
+    partitions: countSchema(1, 8, 1, "The number of partitions when the topic is created"),
     expandsTo: z
       .number()
       .int()
@@ -14,8 +14,8 @@ const topic = z
       .max(8)
       .optional()
       .describe("The largest number of partitions that the topic can be expanded to. Default: no expansion."),
-    replicationFactor: count(1, 7, 3, "The number of replicas of each partition"),
-    minInsyncReplicas: count(1, 7, 2, "min.insync.replicas"),
+    replicationFactor: countSchema(1, 7, 3, "The number of replicas of each partition"),
+    minInsyncReplicas: countSchema(1, 7, 2, "min.insync.replicas"),
     startIndex: z
       .number()
       .int()
@@ -61,7 +61,7 @@ export const topicsConfig = z
 type Topics = z.output<typeof topicsConfig>
 
 /** An error in the topics, and where that is below them. */
-interface Mistake {
+interface TopicError {
   readonly path: string[]
   readonly message: string
 }
@@ -73,8 +73,8 @@ interface Sizes {
 }
 
 /** The errors that involve several topics, or a topic and the number of brokers. */
-export const mistakesInTopics = ({ topics, brokers, spareBrokers }: Sizes): readonly Mistake[] => [
-  ...mistakesBetween(topics),
+export const findTopicErrors = ({ topics, brokers, spareBrokers }: Sizes): readonly TopicError[] => [
+  ...findTopicConflicts(topics),
   ...Object.entries(topics).flatMap(([topic, { replicationFactor, exists }]) => {
     const most = brokers + (exists ? 0 : spareBrokers)
     if (replicationFactor <= most || most < 1) return []
@@ -83,7 +83,7 @@ export const mistakesInTopics = ({ topics, brokers, spareBrokers }: Sizes): read
   }),
 ]
 
-function mistakesBetween(topics: Topics): readonly Mistake[] {
+function findTopicConflicts(topics: Topics): readonly TopicError[] {
   const partitions = Object.values(topics).reduce((sum, one) => sum + partitionsAtMost(one), 0)
   if (partitions > partitionsMax) {
     const message = `expected at most ${partitionsMax} partitions in all topics together, found ${partitions}; a few partitions show the same behaviour as many`

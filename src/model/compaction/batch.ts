@@ -8,7 +8,7 @@ export interface KeyedRecord {
 }
 
 /** A record batch. The cleaner can remove any of its records, even all, but its first and last offset stay. */
-export interface Batch {
+export interface KeyedBatch {
   readonly first: number
   readonly last: number
   readonly records: readonly KeyedRecord[]
@@ -27,4 +27,5 @@ export interface AbortedRange {
 }
 
 /** An empty control batch has lost its marker, and ends no transaction. */
-export const markerIn = ({ marker, records }: Batch): Result | undefined => (records.length > 0 ? marker : undefined)
+export const markerIn = ({ marker, records }: KeyedBatch): Result | undefined =>
+  records.length > 0 ? marker : undefined

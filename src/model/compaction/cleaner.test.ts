@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import type { Batch } from "./batch.ts"
+import type { KeyedBatch } from "./batch.ts"
 import { cleanerBehaviour } from "./behaviour.ts"
-import { cleaned } from "./cleaner.ts"
-import { noProducers, producersAfter } from "./producers.ts"
+import { cleanBatches } from "./cleaner.ts"
+import { noProducers, replayProducers } from "./producers.ts"
 
 /** Batches such as `a`, `-a` (a tombstone), `a+b`, `i:a` (idempotent), `t:a` (transactional) and `t:abort`. A `!` raises the epoch. */
-function logOf(text: string): Batch[] {
+function logOf(text: string): KeyedBatch[] {
   let offset = 0
   return text.split(" ").map((word) => {
     const [, id, body = "", bump] = /^(?:(\w):)?([^!]+)(!)?$/.exec(word) ?? []
@@ -25,12 +25,12 @@ function logOf(text: string): Batch[] {
 
 /** The offsets that are left after each pass, one retention period apart. `(3)` is an empty batch. The last batch is active. */
 function passes(text: string, count: number, more = {}): string[] {
-  let batches: readonly Batch[] = logOf(text)
-  let { producers, aborted } = producersAfter(noProducers, batches)
+  let batches: readonly KeyedBatch[] = logOf(text)
+  let { producers, aborted } = replayProducers(noProducers, batches)
   const end = batches.at(-1)?.first ?? 0
   return Array.from({ length: count }, (_, now) => {
     const pass = { producers, aborted, dirtyFrom: now && end, end, now, horizonFor: () => now + 1, ...more }
-    ;({ batches, aborted } = cleaned(cleanerBehaviour.parse({}), batches, pass))
+    ;({ batches, aborted } = cleanBatches(cleanerBehaviour.parse({}), batches, pass))
     return batches.map(({ records, last }) => records.map(({ offset }) => offset).join("+") || `(${last})`).join(" ")
   })
 }

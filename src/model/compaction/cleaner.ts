@@ -1,4 +1,4 @@
-import type { AbortedRange, Batch, KeyedRecord } from "./batch.ts"
+import type { AbortedRange, KeyedBatch, KeyedRecord } from "./batch.ts"
 import type { CleanerRules } from "./behaviour.ts"
 import type { ProducerSnapshot } from "./producers.ts"
 import { TransactionScan } from "./transaction-scan.ts"
@@ -6,7 +6,7 @@ import { TransactionScan } from "./transaction-scan.ts"
 /* Kafka's log cleaner, as a function of one replica's batches. The model `compaction` and a served cluster both use it. */
 
 /** One pass over a log. Its producers and its aborted transactions are those of the whole log. */
-export interface Pass extends ProducerSnapshot {
+export interface CleanerPass extends ProducerSnapshot {
   /** Where the previous pass has ended. */
   readonly dirtyFrom: number
   /** The base offset of the first segment that is not cleaned. */
@@ -15,7 +15,7 @@ export interface Pass extends ProducerSnapshot {
   readonly mapEnd?: number
   readonly now: number
   /** The delete horizon for a batch that needs one: `now` plus delete.retention.ms. */
-  horizonFor(batch: Batch): number | undefined
+  horizonFor(batch: KeyedBatch): number | undefined
 }
 
 interface Limits {
@@ -31,19 +31,19 @@ export function cleanableEnd(rules: CleanerRules, { highWatermark, firstUnstable
 }
 
 /** A log and its transaction index after a pass (Cleaner.doClean). A batch that does not change stays the same object. */
-export function cleaned<B extends Batch>(
+export function cleanBatches<B extends KeyedBatch>(
   rules: CleanerRules,
   batches: readonly B[],
-  pass: Pass,
+  pass: CleanerPass,
 ): { readonly batches: readonly B[]; readonly aborted: readonly AbortedRange[] } {
-  const latest = offsetMap(rules, batches, pass)
+  const latest = buildOffsetMap(rules, batches, pass)
   const scan = new TransactionScan(pass.aborted.filter((range) => !overlooks(rules, pass, range)))
   function clean(batch: B): B | [] {
     if (batch.first >= pass.end) return batch
     if (batch.marker && rules.markers === "bySegment") scan.forgetData()
     const isObsolete = scan.isObsolete(batch)
-    const records = keptRecords(rules, batch, isObsolete, latest, pass)
-    if (records.length === 0) return staysEmpty(rules, batch, pass) ? emptied(batch) : []
+    const records = retainRecords(rules, batch, isObsolete, latest, pass)
+    if (records.length === 0) return staysEmpty(rules, batch, pass) ? toEmptyBatch(batch) : []
     const awaitsRemoval = records.some(({ value }) => value === null || isObsolete)
     const deleteHorizon = awaitsRemoval && batch.deleteHorizon === undefined ? pass.horizonFor(batch) : undefined
     if (deleteHorizon !== undefined) return { ...batch, records, deleteHorizon }
@@ -56,15 +56,15 @@ export function cleaned<B extends Batch>(
 }
 
 /** An empty batch has no delete horizon (DefaultRecordBatch.writeEmptyHeader). */
-function emptied<B extends Batch>(batch: B): B {
-  const { deleteHorizon: _, ...header }: Batch = batch
-  return batch.records.length === 0 ? batch : ({ ...header, records: [] } as Batch as B)
+function toEmptyBatch<B extends KeyedBatch>(batch: B): B {
+  const { deleteHorizon: _, ...header }: KeyedBatch = batch
+  return batch.records.length === 0 ? batch : ({ ...header, records: [] } as KeyedBatch as B)
 }
 
 type OffsetMap = ReadonlyMap<string | null, number>
 
 /** The latest offset of each key in the dirty section (Cleaner.buildOffsetMap). */
-function offsetMap(rules: CleanerRules, batches: readonly Batch[], pass: Pass): OffsetMap {
+function buildOffsetMap(rules: CleanerRules, batches: readonly KeyedBatch[], pass: CleanerPass): OffsetMap {
   const { dirtyFrom, end, mapEnd = end, aborted } = pass
   const scan = new TransactionScan(aborted.filter(({ last }) => last >= dirtyFrom))
   const latest = new Map<string | null, number>()
@@ -77,12 +77,12 @@ function offsetMap(rules: CleanerRules, batches: readonly Batch[], pass: Pass): 
 }
 
 /** Cleaner.shouldRetainRecord. */
-function keptRecords(
+function retainRecords(
   rules: CleanerRules,
-  { records, marker, first, deleteHorizon }: Batch,
+  { records, marker, first, deleteHorizon }: KeyedBatch,
   isObsolete: boolean,
   latest: OffsetMap,
-  { now, end, mapEnd = end }: Pass,
+  { now, end, mapEnd = end }: CleanerPass,
 ): readonly KeyedRecord[] {
   const isDue = deleteHorizon !== undefined && deleteHorizon <= now
   const isLatest = ({ key, offset }: KeyedRecord): boolean => offset >= (latest.get(key) ?? offset)
@@ -95,7 +95,11 @@ function keptRecords(
 }
 
 /** The last batch of a producer has its sequence number and its epoch. The last batch of a pass has the offset after the gap. */
-function staysEmpty(rules: CleanerRules, { producer, marker, last }: Batch, { producers, end }: Pass): boolean {
+function staysEmpty(
+  rules: CleanerRules,
+  { producer, marker, last }: KeyedBatch,
+  { producers, end }: CleanerPass,
+): boolean {
   const known = producer && producers[producer.id]
   const isLastOfProducer =
     known?.lastData === null ? marker !== undefined && producer?.epoch === known.epoch : known?.lastData === last
@@ -106,5 +110,5 @@ const keepsTombstone = ({ tombstones }: CleanerRules, isDue: boolean): boolean =
   tombstones === "afterRetention" ? !isDue : tombstones === "never"
 
 /** Before KAFKA-13727, the cleaner did not look up the aborted transactions in the rest of a partly cleaned segment. */
-const overlooks = (rules: CleanerRules, { mapEnd }: Pass, { first }: AbortedRange): boolean =>
+const overlooks = (rules: CleanerRules, { mapEnd }: CleanerPass, { first }: AbortedRange): boolean =>
   mapEnd !== undefined && first >= mapEnd && rules.partialIndex === "cleanedPart"

@@ -1,17 +1,17 @@
 import { type Action, action, type Visible } from "../../engine/model.ts"
-import type { Batch } from "./batch.ts"
-import { cleanableEnd, cleaned } from "./cleaner.ts"
-import { eachProducer, type OfProducer } from "./clients.ts"
+import type { KeyedBatch } from "./batch.ts"
+import { cleanableEnd, cleanBatches } from "./cleaner.ts"
+import { type CompactionProducer, eachProducer } from "./clients.ts"
 import type { CompactionConfig } from "./config.ts"
-import { firstUnstable, type Log, producersOf, snapshotAt, startingAt } from "./log.ts"
-import { eachBroker, type OfBroker } from "./replication.ts"
+import { type CompactedLog, deleteSegmentsBelow, firstUnstable, producersOf, snapshotAt } from "./log.ts"
+import { type CompactionBroker, eachBroker } from "./replication.ts"
 import { type CompactedPartition, changeLog, logOf } from "./state.ts"
 import { TransactionScan } from "./transaction-scan.ts"
 
 type View = Visible<CompactedPartition>
 
 /** With `rolls`, a new segment begins first, so that the last batch can be cleaned too. */
-type Cleaning = OfBroker & { readonly rolls: boolean }
+type Cleaning = CompactionBroker & { readonly rolls: boolean }
 
 const cleanerRules = [
   "latest-value",
@@ -26,9 +26,9 @@ const cleanerRules = [
 
 /** What each replica removes on its own: obsolete records, old segments and idle producers. */
 export function cleanupActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
-  const brokersIf = (policy: "compact" | "delete"): readonly OfBroker[] =>
+  const brokersIf = (policy: "compact" | "delete"): readonly CompactionBroker[] =>
     config.kafka.cleanupPolicy.includes(policy) ? eachBroker(config) : []
-  const logsOf = (state: View): readonly Log[] => eachBroker(config).map(({ broker }) => logOf(state, broker))
+  const logsOf = (state: View): readonly CompactedLog[] => eachBroker(config).map(({ broker }) => logOf(state, broker))
   return [
     action<CompactedPartition, Cleaning>("CleanLog", {
       kind: "workload",
@@ -36,17 +36,19 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       cites: cleanerRules.map((rule) => `compaction.${rule}`),
       choices: brokersIf("compact").flatMap((one) => [false, true].map((rolls) => ({ ...one, rolls }))),
       guard: (state, choice) => !state.down.includes(choice.broker) && isWorthCleaning(config, state, choice),
-      effect: (draft, choice) => changeLog(draft, choice.broker, () => afterPass(config, draft, choice)),
+      effect: (draft, choice) => changeLog(draft, choice.broker, () => runCleanerPass(config, draft, choice)),
     }),
-    action<CompactedPartition, OfBroker>("CleanLogPartly", {
+    action<CompactedPartition, CompactionBroker>("CleanLogPartly", {
       kind: "fault",
       spends: "partialCleanings",
       cites: ["compaction.full-offset-map"],
       choices: brokersIf("compact"),
       guard: (state, { broker }) =>
-        !state.down.includes(broker) && fullMapAt(config, logOf(state, broker)) !== undefined,
+        !state.down.includes(broker) && findFullMapOffset(config, logOf(state, broker)) !== undefined,
       effect: (draft, { broker }) =>
-        changeLog(draft, broker, (log) => afterPass(config, draft, { broker, rolls: false }, fullMapAt(config, log))),
+        changeLog(draft, broker, (log) =>
+          runCleanerPass(config, draft, { broker, rolls: false }, findFullMapOffset(config, log)),
+        ),
     }),
     action<CompactedPartition>("PassDeleteRetention", {
       kind: "workload",
@@ -67,7 +69,7 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
         if (draft.consumer) draft.history.overdue.push({ from: draft.consumer.position, to: draft.history.committed })
       },
     }),
-    action<CompactedPartition, OfBroker>("DeleteOldSegment", {
+    action<CompactedPartition, CompactionBroker>("DeleteOldSegment", {
       kind: "workload",
       spends: "retentions",
       cites: ["kafka.retention", "kafka.producer-state", "compaction.deleted-epochs"],
@@ -78,11 +80,11 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
       },
       effect(draft, { broker }) {
         const start = secondSegment(logOf(draft, broker))
-        changeLog(draft, broker, (log) => startingAt(log, start, config))
+        changeLog(draft, broker, (log) => deleteSegmentsBelow(log, start, config))
         draft.history.deletedBelow = Math.max(draft.history.deletedBelow, Math.min(start, draft.history.committed))
       },
     }),
-    action<CompactedPartition, OfProducer>("ExpireProducer", {
+    action<CompactedPartition, CompactionProducer>("ExpireProducer", {
       kind: "fault",
       spends: "producerExpiries",
       cites: ["compaction.producer-expiry"],
@@ -96,10 +98,10 @@ export function cleanupActions(config: CompactionConfig): readonly Action<Compac
   ]
 }
 
-const secondSegment = ({ batches, end }: Log): number => batches[1]?.first ?? end
+const secondSegment = ({ batches, end }: CompactedLog): number => batches[1]?.first ?? end
 
 /** The base offset of the first segment that the cleaner must leave alone. */
-function passEnd({ compaction }: CompactionConfig, log: Log, rolls = false): number {
+function findPassEnd({ compaction }: CompactionConfig, log: CompactedLog, rolls = false): number {
   const limit = cleanableEnd(compaction, { highWatermark: log.highWatermark, firstUnstable: firstUnstable(log) })
   if (rolls && limit === log.end) return limit
   return log.batches.findLast(({ first }) => first <= limit)?.first ?? 0
@@ -108,56 +110,62 @@ function passEnd({ compaction }: CompactionConfig, log: Log, rolls = false): num
 /** Kafka picks only a log with dirty records. In a repeated pass those have other keys, which the model leaves out. */
 function isWorthCleaning(config: CompactionConfig, state: View, cleaning: Cleaning): boolean {
   const log = logOf(state, cleaning.broker)
-  const end = passEnd(config, log, cleaning.rolls)
+  const end = findPassEnd(config, log, cleaning.rolls)
   if (cleaning.rolls && end < log.end) return false
   if (end !== log.dirtyFrom || end === log.start) return end > log.dirtyFrom
-  const { batches } = afterPass(config, state, cleaning)
+  const { batches } = runCleanerPass(config, state, cleaning)
   return log.batches.some((batch, at) => batch !== batches[at])
 }
 
 /** In a partial pass, the dirty batches share one segment, and the map has room for the keys of one batch. */
-function fullMapAt(config: CompactionConfig, log: Log): number | undefined {
-  const end = passEnd(config, log)
+function findFullMapOffset(config: CompactionConfig, log: CompactedLog): number | undefined {
+  const end = findPassEnd(config, log)
   const scan = new TransactionScan(producersOf(log).aborted)
   const mapped = log.batches.filter((batch) => !scan.isObsolete(batch) && !batch.marker && batch.records.length > 0)
   return mapped.filter(({ first }) => first >= log.dirtyFrom && first < end)[1]?.first
 }
 
-function afterPass(config: CompactionConfig, state: View, { broker, rolls }: Cleaning, mapEnd?: number): Log {
+function runCleanerPass(
+  config: CompactionConfig,
+  state: View,
+  { broker, rolls }: Cleaning,
+  mapEnd?: number,
+): CompactedLog {
   const { now } = state
   const log = logOf(state, broker)
-  const end = passEnd(config, log, rolls)
+  const end = findPassEnd(config, log, rolls)
   const dirtyFrom = mapEnd ?? end
-  const logs = (): readonly Log[] =>
+  const logs = (): readonly CompactedLog[] =>
     eachBroker(config).map((one) => (one.broker === broker ? { ...log, dirtyFrom } : logOf(state, one.broker)))
   // The fix only waits for the others. It must not hide a cleaner that removes a marker too early by itself.
-  const waits = (batch: Batch): boolean =>
+  const waits = (batch: KeyedBatch): boolean =>
     config.compaction.replicas === "coordinated" &&
     !hasDataOf(log, batch) &&
     !logs().every((one) => isDoneWith(one, batch))
-  const horizonFor = (batch: Batch): number | undefined => (waits(batch) ? undefined : now + 1)
+  const horizonFor = (batch: KeyedBatch): number | undefined => (waits(batch) ? undefined : now + 1)
   const pass = { ...producersOf(log), dirtyFrom: log.dirtyFrom, end, mapEnd: dirtyFrom, now, horizonFor }
-  const { batches, aborted } = cleaned(config.compaction, log.batches, pass)
+  const { batches, aborted } = cleanBatches(config.compaction, log.batches, pass)
   const before = snapshotAt(log, end)
   const snapshot = { ...before, aborted: aborted.filter(({ last }) => last < before.offset) }
   return { ...log, batches, dirtyFrom, snapshot }
 }
 
 /** Whether a replica has removed all records that a tombstone or a marker applies to. */
-const isDoneWith = (log: Log, batch: Batch): boolean => log.dirtyFrom > batch.last && !hasDataOf(log, batch)
+const isDoneWith = (log: CompactedLog, batch: KeyedBatch): boolean =>
+  log.dirtyFrom > batch.last && !hasDataOf(log, batch)
 
 /** Whether a batch is a marker, and a log has a batch of its transaction. */
-function hasDataOf({ batches }: Log, { last, marker, producer }: Batch): boolean {
+function hasDataOf({ batches }: CompactedLog, { last, marker, producer }: KeyedBatch): boolean {
   const previous = marker && batches.findLast((one) => one.last < last && one.producer?.id === producer?.id)
   return previous !== undefined && previous.marker === undefined
 }
 
 /** A producer with an open transaction never expires (ProducerStateManager.isProducerExpired). */
-const isIdle = (log: Log, producer: number): boolean =>
+const isIdle = (log: CompactedLog, producer: number): boolean =>
   producersOf(log).producers[producer]?.openFrom === null &&
   log.batches.every((batch) => batch.last < log.highWatermark || batch.producer?.id !== `${producer}`)
 
-function withoutIdle(log: Log, producer: number): Log {
+function withoutIdle(log: CompactedLog, producer: number): CompactedLog {
   if (!isIdle(log, producer)) return log
   const snapshot = snapshotAt(log, log.highWatermark)
   const { [producer]: _, ...producers } = snapshot.producers

@@ -3,14 +3,14 @@ import { current } from "../../engine/draft/index.ts"
 import { type Action, action, type Visible } from "../../engine/model.ts"
 import type { Result } from "../transactions/entries.ts"
 import { upTo } from "../up-to.ts"
-import type { Batch } from "./batch.ts"
+import type { KeyedBatch } from "./batch.ts"
 import type { CompactionConfig } from "./config.ts"
-import { appended } from "./log.ts"
-import { afterFetch, type Reading, readingFrom } from "./reading.ts"
-import { advance, leaderEpochOf } from "./replication.ts"
+import { appendBatch } from "./log.ts"
+import { applyFetch, newTableReader, type TableReader } from "./reading.ts"
+import { advanceHighWatermark, leaderEpochOf } from "./replication.ts"
 import { type CompactedPartition, changeLog, logOf, type PartitionDraft } from "./state.ts"
 
-export type OfProducer = { readonly producer: number }
+export type CompactionProducer = { readonly producer: number }
 
 /** A batch, as the keys that it deletes and then those that it gives a value. */
 type Writes = { readonly deletes: readonly string[]; readonly puts: readonly string[] }
@@ -18,21 +18,21 @@ type Writes = { readonly deletes: readonly string[]; readonly puts: readonly str
 /** The key of a marker has the same four bytes as the integer 0 or 1 (ControlRecordType). */
 const markerKeys = { abort: "k0", commit: "k1" } as const
 
-export const eachProducer = ({ kafka }: CompactionConfig, ...types: string[]): readonly OfProducer[] =>
+export const eachProducer = ({ kafka }: CompactionConfig, ...types: string[]): readonly CompactionProducer[] =>
   kafka.producers.flatMap((type, at) => (types.includes(type) ? { producer: at + 1 } : []))
 
 /** Producers, their transactions and one consumer. The transaction coordinator is not modelled: it writes each marker once. */
 export function clientActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
   const hasIsr = ({ isr }: Visible<CompactedPartition>): boolean => isr.length >= config.kafka.minInsyncReplicas
-  const fetched = (state: Visible<CompactedPartition>): Reading | null =>
-    state.consumer && afterFetch(config.compaction, logOf(state), current(state.consumer), 1)
+  const fetched = (state: Visible<CompactedPartition>): TableReader | null =>
+    state.consumer && applyFetch(config.compaction, logOf(state), current(state.consumer), 1)
   return [
-    action<CompactedPartition, OfProducer & Writes>("Produce", {
+    action<CompactedPartition, CompactionProducer & Writes>("Produce", {
       kind: "workload",
       spends: "records",
       cites: ["compaction.latest-value"],
       choices: eachProducer(config, ...config.kafka.producers).flatMap((one) =>
-        batchesOf(config).map((writes) => ({ ...one, ...writes })),
+        listPossibleBatches(config).map((writes) => ({ ...one, ...writes })),
       ),
       guard(state, { producer, deletes }) {
         const last = lastBatchOf(state, producer)
@@ -42,7 +42,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
       },
       effect: (draft, { producer, ...writes }) => write(config, draft, producer, writes),
     }),
-    action<CompactedPartition, OfProducer & { readonly result: Result }>("EndTransaction", {
+    action<CompactedPartition, CompactionProducer & { readonly result: Result }>("EndTransaction", {
       kind: "protocol",
       cites: ["compaction.markers"],
       choices: eachProducer(config, "transactional").flatMap((one) =>
@@ -61,7 +61,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
       cites: ["transactions.read-committed"],
       guard: (state) => logOf(state).highWatermark > logOf(state).start,
       effect(draft) {
-        draft.consumer = castDraft(readingFrom(logOf(draft).start))
+        draft.consumer = castDraft(newTableReader(logOf(draft).start))
         draft.consumer = castDraft(fetched(draft))
         draft.history.overdue = []
       },
@@ -77,7 +77,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
   ]
 }
 
-function batchesOf({ kafka }: CompactionConfig): readonly Writes[] {
+function listPossibleBatches({ kafka }: CompactionConfig): readonly Writes[] {
   const keys = upTo(kafka.keys).map((number) => `k${number - 1}`)
   const seconds = kafka.batchSize > 1 ? [[], keys.slice(0, 1)] : [[]]
   return seconds.flatMap((second) =>
@@ -88,10 +88,11 @@ function batchesOf({ kafka }: CompactionConfig): readonly Writes[] {
   )
 }
 
-const lastBatchOf = ({ written }: Visible<CompactedPartition>, producer: number): Batch | undefined =>
+const lastBatchOf = ({ written }: Visible<CompactedPartition>, producer: number): KeyedBatch | undefined =>
   written.findLast((batch) => batch.producer?.id === `${producer}`)
 
-const isCommitted = (state: Visible<CompactedPartition>, { last }: Batch): boolean => last < logOf(state).highWatermark
+const isCommitted = (state: Visible<CompactedPartition>, { last }: KeyedBatch): boolean =>
+  last < logOf(state).highWatermark
 
 const wasWritten = ({ written }: Visible<CompactedPartition>, key: string): boolean =>
   written.some(({ marker, records }) => !marker && records.some((record) => record.key === key))
@@ -114,7 +115,7 @@ function write(
   }))
   const bump = marker && config.kafka.transactionVersion === 2 ? 1 : 0
   const epoch = (lastBatchOf(draft, producer)?.producer?.epoch ?? 0) + bump
-  const batch: Batch = {
+  const batch: KeyedBatch = {
     first,
     last: first + records.length - 1,
     records,
@@ -123,6 +124,6 @@ function write(
   }
   draft.written.push(castDraft(batch))
   if (batch.producer) draft.history.lastSent[producer] = batch.last
-  changeLog(draft, draft.leader, (log) => appended(log, { ...batch, leaderEpoch: leaderEpochOf(log) }))
-  advance(config, draft)
+  changeLog(draft, draft.leader, (log) => appendBatch(log, { ...batch, leaderEpoch: leaderEpochOf(log) }))
+  advanceHighWatermark(config, draft)
 }

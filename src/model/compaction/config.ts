@@ -1,26 +1,31 @@
 import * as z from "zod"
 import { clientsBehaviour } from "../broker/behaviour/clients.ts"
 import { brokersAndClients } from "../broker/config.ts"
-import { count } from "../broker/topics-config.ts"
-import { most } from "../budgets.ts"
+import { countSchema } from "../broker/topics-config.ts"
+import { budgetSchema } from "../budgets.ts"
 import { compactionBehaviour } from "./behaviour.ts"
 
 const kafka = z.strictObject({
-  replicationFactor: count(1, 4, 2, "The number of replicas, each on its own broker"),
-  minInsyncReplicas: count(1, 4, 1, "min.insync.replicas"),
+  replicationFactor: countSchema(1, 4, 2, "The number of replicas, each on its own broker"),
+  minInsyncReplicas: countSchema(1, 4, 1, "min.insync.replicas"),
   cleanupPolicy: z
     .array(z.enum(["compact", "delete"]))
     .default(["compact"])
     .describe("cleanup.policy. `budgets.cleanings` needs compact, and `budgets.retentions` needs delete."),
-  keys: count(1, 3, 2, "The number of record keys. They are the integers from 0, shown as k0, k1 and k2"),
-  batchSize: count(1, 2, 1, "The largest number of records in a batch"),
+  keys: countSchema(1, 3, 2, "The number of record keys. They are the integers from 0, shown as k0, k1 and k2"),
+  batchSize: countSchema(1, 2, 1, "The largest number of records in a batch"),
   producers: z
     .array(z.enum(["plain", "idempotent", "transactional"]))
     .min(1)
     .max(3)
     .default(["plain"])
     .describe("The type of each producer. All use acks=all."),
-  transactionVersion: count(0, 2, 2, "transaction.version. With 2, each marker raises the producer's epoch (KIP-890)"),
+  transactionVersion: countSchema(
+    0,
+    2,
+    2,
+    "transaction.version. With 2, each marker raises the producer's epoch (KIP-890)",
+  ),
   longOutages: z
     .boolean()
     .default(true)
@@ -34,16 +39,16 @@ const kafka = z.strictObject({
 })
 
 const budgets = z.strictObject({
-  records: most(4, "A producer writes a batch of values or tombstones"),
-  cleanings: most(2, "One replica compacts its log"),
-  partialCleanings: most(0, "The same, but the cleaner's offset map fills up within a segment"),
-  retentionPeriods: most(1, "A time of delete.retention.ms passes"),
-  retentions: most(0, "One replica deletes its oldest segment, as after retention.ms"),
-  producerExpiries: most(0, "The replicas forget an idle producer, as after producer.id.expiration.ms"),
-  reads: most(0, "A read_committed consumer starts to read the partition from its beginning"),
-  brokerCrashes: most(1, "A broker crashes, and leaves the ISR. The last member of the ISR never does"),
-  diskLosses: most(0, "A broker comes back with an empty disk, like a new replica after a reassignment"),
-  leaderChanges: most(0, "Another member of the ISR becomes the leader"),
+  records: budgetSchema(4, "A producer writes a batch of values or tombstones"),
+  cleanings: budgetSchema(2, "One replica compacts its log"),
+  partialCleanings: budgetSchema(0, "The same, but the cleaner's offset map fills up within a segment"),
+  retentionPeriods: budgetSchema(1, "A time of delete.retention.ms passes"),
+  retentions: budgetSchema(0, "One replica deletes its oldest segment, as after retention.ms"),
+  producerExpiries: budgetSchema(0, "The replicas forget an idle producer, as after producer.id.expiration.ms"),
+  reads: budgetSchema(0, "A read_committed consumer starts to read the partition from its beginning"),
+  brokerCrashes: budgetSchema(1, "A broker crashes, and leaves the ISR. The last member of the ISR never does"),
+  diskLosses: budgetSchema(0, "A broker comes back with an empty disk, like a new replica after a reassignment"),
+  leaderChanges: budgetSchema(0, "Another member of the ISR becomes the leader"),
 })
 
 /** Configuration of the model `compaction`. */
@@ -70,7 +75,7 @@ export const compactionConfig = z.strictObject({
 export type CompactionConfig = z.output<typeof compactionConfig>
 
 /** Names each policy that no step applies. */
-export const notesOnPolicy = ({ kafka, budgets }: CompactionConfig): readonly string[] =>
+export const listPolicyNotes = ({ kafka, budgets }: CompactionConfig): readonly string[] =>
   kafka.cleanupPolicy.flatMap((policy) => {
     const budget = policy === "compact" ? "cleanings" : "retentions"
     return budgets[budget] > 0 ? [] : `cleanup.policy=${policy} has no effect, because budgets.${budget} is 0.`

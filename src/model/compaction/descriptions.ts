@@ -1,12 +1,12 @@
 import type { Happening, Step, Story } from "../../engine/index.ts"
-import { type Deeds, deedIn, filled, listed, those } from "../story-parts.ts"
-import type { Batch, KeyedRecord } from "./batch.ts"
-import { batchesFrom, type Log } from "./log.ts"
+import { type ActionDescriptions, describeAction, fillTemplate, joinWithAnd, selectWhere } from "../story-parts.ts"
+import type { KeyedBatch, KeyedRecord } from "./batch.ts"
+import { batchesFrom, type CompactedLog } from "./log.ts"
 import { brokersOf, type CompactedPartition, logOf } from "./state.ts"
 
 type State = CompactedPartition
 
-const deeds: Deeds = {
+const actionDescriptions: ActionDescriptions = {
   CrashBroker: ["broker {broker}", "crashes"],
   RestartBroker: ["broker {broker}", "restarts"],
   RestartBrokerWithoutDisk: ["broker {broker}", "restarts with an empty disk"],
@@ -23,9 +23,9 @@ const deeds: Deeds = {
   ExpireProducer: ["the id of producer {producer}", "expires"],
 }
 
-const afterRoll: Deeds = { CleanLog: ["broker {broker}", "compacts its whole log"] }
+const afterRoll: ActionDescriptions = { CleanLog: ["broker {broker}", "compacts its whole log"] }
 
-const places: Readonly<Record<string, string>> = {
+const violationTemplates: Readonly<Record<string, string>> = {
   "latest-values-survive": "{reader} ends up with {found} for {key}, but the latest acknowledged value is {expected}",
   "deleted-keys-stay-deleted": "{reader} ends up with {key}={found}, although {key} was deleted at offset {offset}",
   "replicas-agree-on-keys": "{reader} ends up with {found} for {key}, and {other} with {expected}",
@@ -39,14 +39,14 @@ const places: Readonly<Record<string, string>> = {
   "compaction-frees-space": "broker {broker} has kept the obsolete record at offset {offset}",
 }
 
-const recordText = ({ key, value }: KeyedRecord): string =>
+const formatRecord = ({ key, value }: KeyedRecord): string =>
   value === "abort" || value === "commit" ? value.toUpperCase() : `${key}=${value}`
 
-const batchText = ({ records }: Batch): string => records.map(recordText).join("+") || "()"
+const formatBatch = ({ records }: KeyedBatch): string => records.map(formatRecord).join("+") || "()"
 
-const recordsOf = ({ batches }: Log): readonly KeyedRecord[] => batches.flatMap(({ records }) => records)
+const recordsOf = ({ batches }: CompactedLog): readonly KeyedRecord[] => batches.flatMap(({ records }) => records)
 
-function newsOfBroker(before: State, after: State, broker: number, { action }: Step): readonly Happening[] {
+function describeBroker(before: State, after: State, broker: number, { action }: Step): readonly Happening[] {
   const was = logOf(before, broker)
   const is = logOf(after, broker)
   const who = `broker ${broker}`
@@ -55,41 +55,46 @@ function newsOfBroker(before: State, after: State, broker: number, { action }: S
   const gap = added && added.first > was.end ? `, after a gap from offset ${was.end}` : ""
   const verb = is.end < was.end && action !== "RestartBrokerWithoutDisk" ? "truncates" : "drops"
   const arrow = { from: `broker ${after.leader}`, to: who, says: "fetch" }
-  return those<Happening>(
+  return selectWhere<Happening>(
     [after.leader === broker && before.leader !== broker, { who, does: "becomes the leader", isTurn: true }],
-    [gone.length > 0, { who, does: `${verb} ${listed(gone.map(recordText))}` }],
-    [added, { who, does: `replicates ${added?.records.length ? batchText(added) : "an empty batch"}${gap}`, arrow }],
+    [gone.length > 0, { who, does: `${verb} ${joinWithAnd(gone.map(formatRecord))}` }],
+    [added, { who, does: `replicates ${added?.records.length ? formatBatch(added) : "an empty batch"}${gap}`, arrow }],
     [after.isr.includes(broker) && !before.isr.includes(broker), { who, does: "joins the ISR" }],
   )
 }
 
-function newsOfClients(before: State, after: State, { action, choice }: Step): readonly Happening[] {
+function describeClients(before: State, after: State, { action, choice }: Step): readonly Happening[] {
   const known = action === "StartConsumer" ? 0 : before.consumer?.received.length
   const received = after.consumer?.received.slice(known) ?? []
   const sent = after.written.at(-1)
-  const does = sent ? `writes ${batchText(sent)}${sent.producer?.isTransactional ? " in a transaction" : ""}` : "writes"
+  const does = sent
+    ? `writes ${formatBatch(sent)}${sent.producer?.isTransactional ? " in a transaction" : ""}`
+    : "writes"
   return [
-    ...deedIn({ Produce: ["producer {producer}", does] }, { action, choice }),
-    ...those([received.length > 0, { who: "the consumer", does: `reads ${listed(received.map(recordText))}` }]),
+    ...describeAction({ Produce: ["producer {producer}", does] }, { action, choice }),
+    ...selectWhere([
+      received.length > 0,
+      { who: "the consumer", does: `reads ${joinWithAnd(received.map(formatRecord))}` },
+    ]),
   ]
 }
 
-export const compactionStory: Story<State> = {
+export const compactionTimeline: Story<State> = {
   summary: (state) => ({
     leader: `${state.leader}`,
     ISR: state.isr.join(),
     ...Object.fromEntries(
       brokersOf(state).map((broker) => {
-        const batches = logOf(state, broker).batches.map((batch) => `${batch.first}:${batchText(batch)}`)
+        const batches = logOf(state, broker).batches.map((batch) => `${batch.first}:${formatBatch(batch)}`)
         return [`broker ${broker}`, state.down.includes(broker) ? "down" : batches.join(" ") || "empty"]
       }),
     ),
   }),
   happenings: (before, after, step) => [
-    ...deedIn((step.choice as { rolls?: boolean }).rolls ? afterRoll : deeds, step),
-    ...newsOfClients(before, after, step),
-    ...brokersOf(after).flatMap((broker) => newsOfBroker(before, after, broker, step)),
+    ...describeAction((step.choice as { rolls?: boolean }).rolls ? afterRoll : actionDescriptions, step),
+    ...describeClients(before, after, step),
+    ...brokersOf(after).flatMap((broker) => describeBroker(before, after, broker, step)),
   ],
-  place: (_, where, property) => places[property] && filled(places[property], where),
+  place: (_, where, property) => violationTemplates[property] && fillTemplate(violationTemplates[property], where),
   legend: "A log shows offset:key=value for each batch. A null value is a tombstone, and () is an empty batch.",
 }

@@ -30,14 +30,14 @@ const withoutClock = {
   "this model has one partition; write its settings directly under `kafka`": ["topics", "partitions", "brokers"],
 }
 
-const same = (key: string, ...names: string[]): { name: string; is: string; says: string }[] =>
+const mapToKey = (key: string, ...names: string[]): { name: string; is: string; says: string }[] =>
   names.map((name) => ({ name, is: `kafka.${key}`, says: `write \`${key}\`` }))
 
 /** Kafka's names for the settings of a compacted topic. */
 export const compactionSettings = [
-  ...same("cleanupPolicy", "cleanup.policy", "log.cleanup.policy").map((one) => ({ ...one, values: policies })),
-  ...same("replicationFactor", "replication.factor", "default.replication.factor"),
-  ...same("minInsyncReplicas", "min.insync.replicas"),
-  ...same("transactionVersion", "transaction.version"),
+  ...mapToKey("cleanupPolicy", "cleanup.policy", "log.cleanup.policy").map((one) => ({ ...one, values: policies })),
+  ...mapToKey("replicationFactor", "replication.factor", "default.replication.factor"),
+  ...mapToKey("minInsyncReplicas", "min.insync.replicas"),
+  ...mapToKey("transactionVersion", "transaction.version"),
   ...Object.entries(withoutClock).flatMap(([says, names]) => names.map((name) => ({ name, says }))),
 ].map((setting) => ({ ...setting, in: "kafka" }))

@@ -1,17 +1,17 @@
 import { epochsBefore, epochsFrom, epochsWith } from "../broker/decisions/leader-epochs.ts"
 import type { EpochStart } from "../broker/replica/state.ts"
 import { memoizeOn } from "../memoized.ts"
-import type { Batch } from "./batch.ts"
+import type { KeyedBatch } from "./batch.ts"
 import type { CompactionConfig } from "./config.ts"
-import { firstOpenOffset, noProducers, type ProducerSnapshot, producersAfter } from "./producers.ts"
+import { firstOpenOffset, noProducers, type ProducerSnapshot, replayProducers } from "./producers.ts"
 
-export interface StoredBatch extends Batch {
+export interface CompactedLogBatch extends KeyedBatch {
   readonly leaderEpoch: number
 }
 
 /** A replica's log, which can have gaps. Each batch starts a segment, and the last segment is the active one. */
-export interface Log {
-  readonly batches: readonly StoredBatch[]
+export interface CompactedLog {
+  readonly batches: readonly CompactedLogBatch[]
   readonly start: number
   readonly end: number
   readonly highWatermark: number
@@ -22,7 +22,7 @@ export interface Log {
   readonly snapshot: ProducerSnapshot & { readonly offset: number }
 }
 
-export const emptyLog = (start = 0): Log => ({
+export const emptyLog = (start = 0): CompactedLog => ({
   batches: [],
   start,
   end: start,
@@ -32,36 +32,36 @@ export const emptyLog = (start = 0): Log => ({
   snapshot: { ...noProducers, offset: start },
 })
 
-const producersBelow = memoizeOn(({ snapshot, batches }: Log, below) =>
-  producersAfter(
+const producersBelow = memoizeOn(({ snapshot, batches }: CompactedLog, below) =>
+  replayProducers(
     snapshot,
     batches.filter(({ first }) => first >= snapshot.offset && first < below),
   ),
 )
 
 /** The producer state after the batches below an offset. */
-export const producersOf = (log: Log, below = log.end): ProducerSnapshot => producersBelow(log, below)
+export const producersOf = (log: CompactedLog, below = log.end): ProducerSnapshot => producersBelow(log, below)
 
 /** Kafka takes a snapshot at each segment roll. The model takes it only when it is about to remove something below it. */
-export const snapshotAt = (log: Log, offset: number): Log["snapshot"] => ({
+export const snapshotAt = (log: CompactedLog, offset: number): CompactedLog["snapshot"] => ({
   ...producersOf(log, offset),
   offset: Math.max(offset, log.snapshot.offset),
 })
 
 /** The first offset of the oldest transaction whose marker is not committed, or else the log end. */
-export function firstUnstable(log: Log): number {
+export function firstUnstable(log: CompactedLog): number {
   const uncommitted = log.batches.find(({ first, producer }) => first >= log.highWatermark && producer?.isTransactional)
   return firstOpenOffset(producersOf(log, log.highWatermark), uncommitted?.first ?? log.end)
 }
 
-export const lastStableOffset = (log: Log): number =>
+export const lastStableOffset = (log: CompactedLog): number =>
   Math.max(log.start, Math.min(log.highWatermark, firstUnstable(log)))
 
 /** A fetch from an offset in a gap gets the batches after the gap. */
-export const batchesFrom = ({ batches }: Log, offset: number): readonly StoredBatch[] =>
+export const batchesFrom = ({ batches }: CompactedLog, offset: number): readonly CompactedLogBatch[] =>
   batches.filter(({ last }) => last >= offset)
 
-export const appended = (log: Log, batch: StoredBatch): Log => ({
+export const appendBatch = (log: CompactedLog, batch: CompactedLogBatch): CompactedLog => ({
   ...log,
   batches: [...log.batches, batch],
   end: batch.last + 1,
@@ -69,7 +69,7 @@ export const appended = (log: Log, batch: StoredBatch): Log => ({
 })
 
 /** UnifiedLog.truncateTo. */
-export function truncated(log: Log, offset: number): Log {
+export function truncateLog(log: CompactedLog, offset: number): CompactedLog {
   if (offset < log.start) return emptyLog(offset)
   const batches = log.batches.filter(({ last }) => last < offset)
   const end = Math.min(offset, batchesFrom(log, offset)[0]?.first ?? log.end)
@@ -85,7 +85,11 @@ export function truncated(log: Log, offset: number): Log {
 }
 
 /** Deletes the segments below an offset. Before KAFKA-7190, the producers whose last batch was there went with them. */
-export function startingAt(log: Log, start: number, { kafka, compaction }: CompactionConfig): Log {
+export function deleteSegmentsBelow(
+  log: CompactedLog,
+  start: number,
+  { kafka, compaction }: CompactionConfig,
+): CompactedLog {
   if (start <= log.start) return log
   const { producers, aborted, offset } = snapshotAt(log, start)
   const known = Object.entries(producers).filter(

@@ -5,7 +5,7 @@ import { upTo } from "../up-to.ts"
 import { cleanupActions } from "./cleanup.ts"
 import { clientActions } from "./clients.ts"
 import type { CompactionConfig } from "./config.ts"
-import { compactionStory } from "./descriptions.ts"
+import { compactionTimeline } from "./descriptions.ts"
 import { emptyLog } from "./log.ts"
 import { replicationActions } from "./replication.ts"
 import type { CompactedPartition } from "./state.ts"
@@ -32,7 +32,7 @@ export function compaction(config: CompactionConfig): Model<CompactedPartition> 
       history: { committed: 0, deletedBelow: 0, lastSent: {}, copiedFrom: {}, overdue: [] },
     },
     actions,
-    story: compactionStory,
+    story: compactionTimeline,
     symmetry: { none: "the first member of the ISR succeeds a crashed leader" },
   }
   const prompt = actions.filter(({ name }) => name === "Replicate" && config.prompt.includes("fetches"))

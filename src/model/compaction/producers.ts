@@ -1,4 +1,4 @@
-import { type AbortedRange, type Batch, markerIn } from "./batch.ts"
+import { type AbortedRange, type KeyedBatch, markerIn } from "./batch.ts"
 
 /** What a replica knows of one producer (ProducerStateEntry). */
 export interface KnownProducer {
@@ -18,7 +18,7 @@ export interface ProducerSnapshot {
 export const noProducers: ProducerSnapshot = { producers: {}, aborted: [] }
 
 /** The state after more batches (ProducerAppendInfo.append). */
-export function producersAfter(before: ProducerSnapshot, batches: readonly Batch[]): ProducerSnapshot {
+export function replayProducers(before: ProducerSnapshot, batches: readonly KeyedBatch[]): ProducerSnapshot {
   if (batches.every(({ producer }) => producer === undefined)) return before
   const producers = { ...before.producers }
   const aborted = [...before.aborted]

@@ -1,31 +1,36 @@
-import { type AbortedRange, type Batch, type KeyedRecord, markerIn } from "./batch.ts"
+import { type AbortedRange, type KeyedBatch, type KeyedRecord, markerIn } from "./batch.ts"
 import type { CompactionRules } from "./behaviour.ts"
-import { batchesFrom, type Log, lastStableOffset, producersOf } from "./log.ts"
+import { batchesFrom, type CompactedLog, lastStableOffset, producersOf } from "./log.ts"
 
 /** A read_committed consumer that builds a table, as Kafka Streams does from a changelog. */
-export interface Reading {
+export interface TableReader {
   readonly position: number
   readonly received: readonly KeyedRecord[]
 }
 
-export const readingFrom = (position: number): Reading => ({ position, received: [] })
+export const newTableReader = (position: number): TableReader => ({ position, received: [] })
 
 /** The consumer after one fetch of up to `most` batches. If retention has overtaken it, it drops its table and starts again. */
-export function afterFetch(rules: CompactionRules, log: Log, reading: Reading, most?: number): Reading {
-  if (reading.position < log.start) return readingFrom(log.start)
+export function applyFetch(
+  rules: CompactionRules,
+  log: CompactedLog,
+  reading: TableReader,
+  most?: number,
+): TableReader {
+  if (reading.position < log.start) return newTableReader(log.start)
   const end = lastStableOffset(log)
   const batches = batchesFrom(log, reading.position).filter(({ first }) => first < end)
   const aborted = producersOf(log).aborted.filter(({ last }) => last >= reading.position)
-  return afterResponse(rules, reading, batches.slice(0, most), aborted)
+  return applyResponse(rules, reading, batches.slice(0, most), aborted)
 }
 
 /** The client skips a producer's batches from the start of an aborted transaction to its next abort marker (CompletedFetch). */
-function afterResponse(
+function applyResponse(
   rules: CompactionRules,
-  { position, received }: Reading,
-  batches: readonly Batch[],
+  { position, received }: TableReader,
+  batches: readonly KeyedBatch[],
   aborted: readonly AbortedRange[],
-): Reading {
+): TableReader {
   for (const batch of batches) {
     const hasBegun = ({ producer, first }: AbortedRange): boolean =>
       producer === batch.producer?.id && first <= batch.last

@@ -1,39 +1,41 @@
 import { type Action, action, type Visible } from "../../engine/model.ts"
-import { advancedHighWatermark } from "../broker/decisions/high-watermark.ts"
-import { endOffsetForEpoch, epochsBefore, epochsWith, truncationPoint } from "../broker/decisions/leader-epochs.ts"
+import { computeHighWatermark } from "../broker/decisions/high-watermark.ts"
+import { endOffsetForEpoch, epochsBefore, epochsWith, findTruncationPoint } from "../broker/decisions/leader-epochs.ts"
 import type { BrokerId } from "../broker/ids.ts"
 import { upTo } from "../up-to.ts"
 import type { CompactionConfig } from "./config.ts"
-import { appended, batchesFrom, emptyLog, type Log, startingAt, truncated } from "./log.ts"
+import { appendBatch, batchesFrom, type CompactedLog, deleteSegmentsBelow, emptyLog, truncateLog } from "./log.ts"
 import { type CompactedPartition, changeLog, logOf, type PartitionDraft } from "./state.ts"
 
-export type OfBroker = { readonly broker: BrokerId }
+export type CompactionBroker = { readonly broker: BrokerId }
 
-export const eachBroker = ({ kafka }: CompactionConfig): readonly OfBroker[] =>
+export const eachBroker = ({ kafka }: CompactionConfig): readonly CompactionBroker[] =>
   upTo(kafka.replicationFactor).map((broker) => ({ broker }))
 
-export const leaderEpochOf = ({ epochs }: Log): number => epochs.at(-1)?.epoch ?? 0
+export const leaderEpochOf = ({ epochs }: CompactedLog): number => epochs.at(-1)?.epoch ?? 0
 
 /** Followers, crashes and elections. A fetch and its response are one step. */
 export function replicationActions(config: CompactionConfig): readonly Action<CompactedPartition>[] {
   const choices = eachBroker(config)
-  const fetching = (name: string, isInSync: boolean): Action<CompactedPartition> =>
-    action<CompactedPartition, OfBroker>(name, {
+  const fetchAction = (name: string, isInSync: boolean): Action<CompactedPartition> =>
+    action<CompactedPartition, CompactionBroker>(name, {
       kind: "protocol",
       cites: ["compaction.gaps", "compaction.epoch-starts"],
       choices,
       guard: (state, { broker }) =>
-        state.isr.includes(broker) === isInSync && !state.down.includes(broker) && hasNews(config, state, broker),
+        state.isr.includes(broker) === isInSync &&
+        !state.down.includes(broker) &&
+        canFetchProgress(config, state, broker),
       effect: (draft, { broker }) => fetch(config, draft, broker),
     })
-  const restart = (draft: PartitionDraft, { broker }: OfBroker): void => {
+  const restart = (draft: PartitionDraft, { broker }: CompactionBroker): void => {
     draft.down = draft.down.filter((one) => one !== broker)
     followLeader(draft, broker)
   }
   return [
-    fetching("Replicate", true),
-    fetching("CatchUp", false),
-    action<CompactedPartition, OfBroker>("CrashBroker", {
+    fetchAction("Replicate", true),
+    fetchAction("CatchUp", false),
+    action<CompactedPartition, CompactionBroker>("CrashBroker", {
       kind: "fault",
       spends: "brokerCrashes",
       cites: ["network.crash"],
@@ -44,17 +46,17 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
         draft.down = [...draft.down, broker].sort()
         draft.isr = draft.isr.filter((one) => one !== broker)
         if (draft.leader === broker) elect(config, draft, Math.min(...draft.isr))
-        advance(config, draft)
+        advanceHighWatermark(config, draft)
       },
     }),
-    action<CompactedPartition, OfBroker>("RestartBroker", {
+    action<CompactedPartition, CompactionBroker>("RestartBroker", {
       kind: "healing",
       cites: ["kafka.restart"],
       choices,
       guard: (state, { broker }) => state.down.includes(broker) && isNext(config, state, broker),
       effect: restart,
     }),
-    action<CompactedPartition, OfBroker>("RestartBrokerWithoutDisk", {
+    action<CompactedPartition, CompactionBroker>("RestartBrokerWithoutDisk", {
       kind: "fault",
       spends: "diskLosses",
       cites: ["compaction.gaps"],
@@ -65,7 +67,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
         restart(draft, choice)
       },
     }),
-    action<CompactedPartition, OfBroker>("MoveLeader", {
+    action<CompactedPartition, CompactionBroker>("MoveLeader", {
       kind: "fault",
       spends: "leaderChanges",
       cites: ["kafka.preferred-election"],
@@ -73,7 +75,7 @@ export function replicationActions(config: CompactionConfig): readonly Action<Co
       guard: ({ isr, leader }, { broker }) => broker !== leader && isr.includes(broker),
       effect(draft, { broker }) {
         elect(config, draft, broker)
-        advance(config, draft)
+        advanceHighWatermark(config, draft)
       },
     }),
   ]
@@ -87,16 +89,20 @@ function isNext({ kafka, budgets }: CompactionConfig, state: Visible<CompactedPa
 }
 
 /** Raises the leader's high watermark to what the whole ISR has. */
-export function advance({ kafka }: CompactionConfig, draft: PartitionDraft): void {
+export function advanceHighWatermark({ kafka }: CompactionConfig, draft: PartitionDraft): void {
   if (draft.isr.length < kafka.minInsyncReplicas) return
   const leader = logOf(draft)
   const ends = draft.isr.map((broker) => logOf(draft, broker).end)
-  const highWatermark = advancedHighWatermark(leader.highWatermark, leader.end, ends)
+  const highWatermark = computeHighWatermark(leader.highWatermark, leader.end, ends)
   changeLog(draft, draft.leader, (log) => ({ ...log, highWatermark }))
   draft.history.committed = Math.max(draft.history.committed, highWatermark)
 }
 
-function hasNews({ compaction }: CompactionConfig, state: Visible<CompactedPartition>, broker: BrokerId): boolean {
+function canFetchProgress(
+  { compaction }: CompactionConfig,
+  state: Visible<CompactedPartition>,
+  broker: BrokerId,
+): boolean {
   const own = logOf(state, broker)
   const leader = logOf(state)
   const [next] = batchesFrom(leader, own.end)
@@ -122,17 +128,17 @@ function fetch(config: CompactionConfig, draft: PartitionDraft, broker: BrokerId
   }
   changeLog(draft, broker, (log) => withNextBatch(config, log, leader))
   if (mayJoin(draft, broker)) draft.isr = [...draft.isr, broker].sort()
-  advance(config, draft)
+  advanceHighWatermark(config, draft)
   changeLog(draft, broker, (log) => {
     const highWatermark = Math.max(log.start, Math.min(log.end, logOf(draft).highWatermark))
-    return startingAt({ ...log, highWatermark }, leader.start, config)
+    return deleteSegmentsBelow({ ...log, highWatermark }, leader.start, config)
   })
 }
 
-function withNextBatch({ compaction }: CompactionConfig, log: Log, leader: Log): Log {
+function withNextBatch({ compaction }: CompactionConfig, log: CompactedLog, leader: CompactedLog): CompactedLog {
   const [batch] = batchesFrom(leader, log.end)
   if (batch === undefined) return log
-  const next = appended(log, batch)
+  const next = appendBatch(log, batch)
   if (batch.first === log.end || compaction.epochStarts === "fromBatches") return next
   return { ...next, epochs: epochsBefore(leader.epochs, next.end) }
 }
@@ -155,10 +161,10 @@ function followLeader(draft: PartitionDraft, broker: BrokerId): void {
 }
 
 /** Truncates by leader epochs, in as many rounds as that takes (KIP-279). */
-function withoutDivergence(log: Log, leader: Log): Log {
+function withoutDivergence(log: CompactedLog, leader: CompactedLog): CompactedLog {
   const atLeader = log.epochs.length > 0 && endOffsetForEpoch(leader.epochs, leader.end, leaderEpochOf(log))
-  if (!atLeader) return truncated(log, log.highWatermark)
+  if (!atLeader) return truncateLog(log, log.highWatermark)
   const own = { end: endOffsetForEpoch(log.epochs, log.end, atLeader.epoch), logEnd: log.end }
-  const { offset, complete } = truncationPoint(own, atLeader)
-  return complete ? truncated(log, offset) : withoutDivergence(truncated(log, offset), leader)
+  const { offset, complete } = findTruncationPoint(own, atLeader)
+  return complete ? truncateLog(log, offset) : withoutDivergence(truncateLog(log, offset), leader)
 }

@@ -3,21 +3,21 @@ import { original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
 import type { BrokerId } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
-import type { Batch } from "./batch.ts"
-import type { Log } from "./log.ts"
-import type { Reading } from "./reading.ts"
+import type { KeyedBatch } from "./batch.ts"
+import type { CompactedLog } from "./log.ts"
+import type { TableReader } from "./reading.ts"
 
 /** One replicated partition. Its controller is not modelled: all brokers learn the leader and the ISR at once. */
 export interface CompactedPartition {
-  readonly logs: Readonly<Record<BrokerId, Log>>
+  readonly logs: Readonly<Record<BrokerId, CompactedLog>>
   readonly leader: BrokerId
   readonly isr: readonly BrokerId[]
   readonly down: readonly BrokerId[]
   /** The time, in periods of delete.retention.ms. */
   readonly now: number
   /** What the producers have written, except uncommitted batches that an election has lost. No broker reads it. */
-  readonly written: readonly Batch[]
-  readonly consumer: Reading | null
+  readonly written: readonly KeyedBatch[]
+  readonly consumer: TableReader | null
   readonly budgets: Budgets
   readonly history: {
     /** The highest high watermark so far. */
@@ -38,12 +38,12 @@ export type PartitionDraft = Draft<CompactedPartition>
 export const brokersOf = ({ logs }: CompactedPartition): readonly BrokerId[] => Object.keys(logs).map(Number)
 
 /** A broker's log as plain data, by default the leader's. Effects replace a log, and never change it in place. */
-export function logOf(state: Pick<CompactedPartition, "logs" | "leader">, broker = state.leader): Log {
+export function logOf(state: Pick<CompactedPartition, "logs" | "leader">, broker = state.leader): CompactedLog {
   const log = state.logs[broker]
   invariant(log, `no broker ${broker}`)
   return original(log)
 }
 
-export function changeLog(draft: PartitionDraft, broker: BrokerId, change: (log: Log) => Log): void {
+export function changeLog(draft: PartitionDraft, broker: BrokerId, change: (log: CompactedLog) => CompactedLog): void {
   draft.logs[broker] = castDraft(change(logOf(draft, broker)))
 }

@@ -1,4 +1,4 @@
-import { type AbortedRange, type Batch, markerIn } from "./batch.ts"
+import { type AbortedRange, type KeyedBatch, markerIn } from "./batch.ts"
 
 /** Follows the transactions while the cleaner reads a log from left to right (CleanedTransactionMetadata). */
 export class TransactionScan {
@@ -14,7 +14,7 @@ export class TransactionScan {
   }
 
   /** Whether the next batch is aborted data, or a marker whose transaction has no batch left. */
-  isObsolete(batch: Batch): boolean {
+  isObsolete(batch: KeyedBatch): boolean {
     this.#reach(batch.last)
     if (!batch.producer?.isTransactional) return false
     const { id } = batch.producer

@@ -2,10 +2,10 @@ import * as z from "zod"
 import { brokersAndClients } from "../broker/config.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"
-import { count } from "../broker/topics-config.ts"
-import { most, optionalBudget } from "../budgets.ts"
+import { countSchema } from "../broker/topics-config.ts"
+import { budgetSchema, optionalBudget } from "../budgets.ts"
 import { choice } from "../choice.ts"
-import { those } from "../story-parts.ts"
+import { selectWhere } from "../story-parts.ts"
 import { upTo } from "../up-to.ts"
 import { consumerBehaviour } from "./consumer/behaviour.ts"
 import { coordinatorBehaviour } from "./coordinator/behaviour.ts"
@@ -46,31 +46,31 @@ const consumer = z.strictObject({
 })
 
 const budgets = z.strictObject({
-  records: most(1, "A record arrives in a partition"),
-  consumerStarts: most(1, "A consumer starts, for the first time or again"),
-  consumerCloses: most(1, "A consumer shuts down gracefully"),
-  consumerCrashes: most(1, "A consumer crashes"),
-  consumerPauses: most(0, "A consumer pauses, possibly for longer than its session timeout"),
-  slowPolls: most(0, "A handler or a callback exceeds max.poll.interval.ms"),
-  subscriptionChanges: most(0, "A consumer adds a topic to its subscription, or removes one"),
-  partitionsAdded: most(0, "A topic gets another partition"),
-  disconnects: most(0, "The connection to the coordinator breaks, and its requests and responses are lost"),
-  lateRequests: most(0, "A consumer abandons a request, which still arrives later"),
-  earlyHeartbeats: most(
+  records: budgetSchema(1, "A record arrives in a partition"),
+  consumerStarts: budgetSchema(1, "A consumer starts, for the first time or again"),
+  consumerCloses: budgetSchema(1, "A consumer shuts down gracefully"),
+  consumerCrashes: budgetSchema(1, "A consumer crashes"),
+  consumerPauses: budgetSchema(0, "A consumer pauses, possibly for longer than its session timeout"),
+  slowPolls: budgetSchema(0, "A handler or a callback exceeds max.poll.interval.ms"),
+  subscriptionChanges: budgetSchema(0, "A consumer adds a topic to its subscription, or removes one"),
+  partitionsAdded: budgetSchema(0, "A topic gets another partition"),
+  disconnects: budgetSchema(0, "The connection to the coordinator breaks, and its requests and responses are lost"),
+  lateRequests: budgetSchema(0, "A consumer abandons a request, which still arrives later"),
+  earlyHeartbeats: budgetSchema(
     0,
     "A consumer sends a heartbeat before the coordinator has an update for it. The model otherwise skips heartbeats that change nothing",
   ),
-  delayedAssignments: most(
+  delayedAssignments: budgetSchema(
     0,
     "A KIP-848 group keeps its old target assignment for one heartbeat, because it has only just computed it",
   ),
-  coordinatorChanges: most(
+  coordinatorChanges: budgetSchema(
     0,
     "Another broker becomes the coordinator. It may lack records that were not committed. Only with `grain: log`.",
   ),
   offsetExpiries: optionalBudget("A committed offset outlasts offsets.retention.minutes, and is deleted"),
-  brokerCrashes: most(0, "A broker crashes. Only with `grain: replicas`."),
-  sessionExpiries: most(
+  brokerCrashes: budgetSchema(0, "A broker crashes. Only with `grain: replicas`."),
+  sessionExpiries: budgetSchema(
     0,
     "The controller fences a broker that still runs, and may still act as the coordinator. Only with `grain: replicas`.",
   ),
@@ -90,7 +90,7 @@ const sections = z.strictObject({
   kafka: z
     .strictObject({
       topics: z
-        .record(name, z.strictObject({ partitions: count(1, 8, 2, "The number of partitions at the start") }))
+        .record(name, z.strictObject({ partitions: countSchema(1, 8, 2, "The number of partitions at the start") }))
         .prefault({ orders: {} })
         .describe("The topics that the group reads, by name"),
       profile: brokersAndClients.shape.profile,
@@ -147,7 +147,7 @@ function mistakesOf(
 ): readonly (readonly [key: string, message: string])[] {
   const isKafkajs = one.client === "kafkajs"
   const ofLibrdkafka = one.client === "librdkafka" ? (one.assignors ?? []) : []
-  return those<readonly [string, string]>(
+  return selectWhere<readonly [string, string]>(
     [
       one.topics?.some((topic) => !topics.includes(topic)),
       ["topics", `expected topics of kafka.topics: ${topics.join(", ")}`],

@@ -1,9 +1,9 @@
 import type { Model } from "../../engine/model.ts"
-import { listed } from "../budgets.ts"
+import { toBudgets } from "../budgets.ts"
 import { withDeliveries } from "../network/prompt.ts"
-import { promptFrom } from "../network/prompt-groups.ts"
+import { selectPromptActions } from "../network/prompt-groups.ts"
 import { inFixedOrder } from "../schedule.ts"
-import { combined } from "../story-parts.ts"
+import { combineTimelines } from "../story-parts.ts"
 import { expireOffset } from "./actions/expiry.ts"
 import { type GroupsConfig, promptInGroups } from "./config.ts"
 import { groupStory } from "./descriptions/index.ts"
@@ -26,7 +26,7 @@ export function consumerGroups(config: GroupsConfig): Model<Grouped> {
   const cold: Grouped = {
     ...storage.initial,
     ...beforeGroup(world),
-    budgets: listed(config.budgets),
+    budgets: toBudgets(config.budgets),
     history: { ...(storage.initial as Partial<Grouped>).history, ...noGroupHistory },
   }
   const model: Model<Grouped> = {
@@ -34,12 +34,12 @@ export function consumerGroups(config: GroupsConfig): Model<Grouped> {
     components: { ...storage.components, ...groupComponents },
     initial: withFirstConsumers(world, cold, actions),
     actions,
-    story: combined(storage.story ?? {}, groupStory(world)),
+    story: combineTimelines(storage.story ?? {}, groupStory(world)),
     symmetry: { none: "assignors sort consumers and partitions by name" },
   }
   return withDeliveries(
     model,
-    promptFrom(
+    selectPromptActions(
       config.prompt.map((kind) => ({ from: null, actions: promptInGroups[kind] })),
       model,
     ),

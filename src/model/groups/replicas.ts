@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { Action, Model } from "../../engine/model.ts"
 import { topicOf } from "../broker/names.ts"
 import { type KraftClusterConfig, kraftClusterConfig, noKraftBudgets } from "../kraft/config.ts"
-import { kraftFrom } from "../kraft/kraft.ts"
+import { createKraft } from "../kraft/kraft.ts"
 import { metadataInLog } from "../kraft/metadata-in-log.ts"
 import { kraftCluster } from "../kraft/model.ts"
 import { offsetsLog } from "../transactions/entries.ts"
@@ -29,7 +29,7 @@ const clusterOf = ({ budgets: { brokerCrashes, sessionExpiries } }: GroupsConfig
 
 /** The coordinator uses the replicas as the transaction coordinator does. */
 export function replicatedOffsetsLog(config: GroupsConfig): OffsetsLog {
-  const { kafka } = kraftFrom(clusterOf(config))
+  const { kafka } = createKraft(clusterOf(config))
   const logs = replicaLogs(kafka, metadataInLog)
   return {
     ...offsetsLogIn(logs),

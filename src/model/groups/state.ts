@@ -3,7 +3,7 @@ import type { Action, Visible } from "../../engine/model.ts"
 import type { Where } from "../../engine/property.ts"
 import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
-import type { StoryPart } from "../story-parts.ts"
+import type { TimelinePart } from "../story-parts.ts"
 import type { GroupsConfig } from "./config.ts"
 import type { Group, Offsets } from "./coordinator/group.ts"
 import { entryOf, type GroupEntry, type GroupRecord, type Groups } from "./coordinator/records.ts"
@@ -228,5 +228,5 @@ export interface Storage {
   readonly initial: object
   readonly components: object
   readonly actions: readonly Action<Grouped>[]
-  readonly story?: StoryPart<Grouped>
+  readonly story?: TimelinePart<Grouped>
 }

@@ -3,24 +3,31 @@ import type { Kafka } from "../broker/index.ts"
 import type { KraftBehaviour } from "./behaviour.ts"
 import { recordCommit } from "./commit-history.ts"
 import { forgetOldVersions } from "./metadata-log.ts"
-import type { ActiveController, BrokerRegistration, KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
+import type {
+  ActiveController,
+  BrokerRegistration,
+  KraftCluster,
+  MetadataImage,
+  MetadataLog,
+  VersionedMetadata,
+} from "./state.ts"
 
 /** What a new controller remembers: nothing but the brokers that are not fenced. */
 export function newController(
   { brokers: all }: Pick<Kafka, "brokers">,
   rules: KraftBehaviour,
-  { brokers }: Metadata,
+  { brokers }: MetadataImage,
 ): Pick<ActiveController, "sessions" | "stopping"> {
   const watched = all.filter((broker) => canBeFenced(rules, brokers[broker]))
   return { sessions: startsWithoutSessions(rules) ? [] : watched, stopping: {} }
 }
 
 /** The controller responds to a request once the records behind the response, up to this offset, are committed. */
-export const canAnswer = (rules: KraftBehaviour, log: MetadataLog, offset: number): boolean =>
-  answersBeforeCommit(rules) || offset <= log.committed
+export const canRespond = (rules: KraftBehaviour, log: MetadataLog, offset: number): boolean =>
+  respondsBeforeCommit(rules) || offset <= log.committed
 
 /** Nobody gets a response about records that were not committed when the controller was replaced, though some may be in the end. */
-export function dropAnswers(draft: Draft<KraftCluster>, keeps: number): void {
+export function dropResponses(draft: Draft<KraftCluster>, keeps: number): void {
   const { metadataLog, controllerChannels, followers } = draft
   for (const link of Object.keys(controllerChannels))
     controllerChannels[link] = (controllerChannels[link] ?? []).filter(
@@ -30,7 +37,7 @@ export function dropAnswers(draft: Draft<KraftCluster>, keeps: number): void {
 }
 
 /** Everything up to a version is committed. */
-export function commit({ isServed }: Kafka, draft: Draft<KraftCluster>, version: Version): void {
+export function commit({ isServed }: Kafka, draft: Draft<KraftCluster>, version: VersionedMetadata): void {
   if (!isServed) recordCommit(draft, version)
   draft.metadataLog.committed = version.offset
   forgetOldVersions(draft)
@@ -44,4 +51,4 @@ export const canBeFenced = (rules: KraftBehaviour, registration: BrokerRegistrat
 const startsWithoutSessions = (rules: KraftBehaviour): boolean => rules.failoverSessions === "none"
 
 /** A mutant: the next controller may lack the records behind a response. */
-const answersBeforeCommit = (rules: KraftBehaviour): boolean => rules.answers === "atOnce"
+const respondsBeforeCommit = (rules: KraftBehaviour): boolean => rules.answers === "atOnce"

@@ -2,22 +2,22 @@ import type { Draft } from "immer"
 import { original } from "../../engine/draft/index.ts"
 import { replicaName, targetReplicas, topicOf } from "../broker/index.ts"
 import { committedVersion, newestVersion } from "./metadata-log.ts"
-import type { KraftCluster, Metadata, Version } from "./state.ts"
+import type { KraftCluster, MetadataImage, VersionedMetadata } from "./state.ts"
 
 /** For the properties: records what the commit of all versions up to this one means. */
-export function recordCommit(draft: Draft<KraftCluster>, { offset, metadata }: Version): void {
+export function recordCommit(draft: Draft<KraftCluster>, { offset, metadata }: VersionedMetadata): void {
   const { versions, committed } = draft.metadataLog
-  const isNew = (version: Version): boolean => version.offset > committed && version.offset <= offset
+  const isNew = (version: VersionedMetadata): boolean => version.offset > committed && version.offset <= offset
   const all = [committedVersion(draft), ...versions.filter(isNew).map(original)].map((version) => version.metadata)
   recordDeletions(draft, all, metadata)
   forgetLostPartitions(draft)
   recordRegistrations(draft, offset)
   recordReassignments(draft, metadata, offset === newestVersion(draft).offset)
-  for (const [index, after] of all.slice(1).entries()) recordLastLeaders(draft, all[index] as Metadata, after)
+  for (const [index, after] of all.slice(1).entries()) recordLastLeaders(draft, all[index] as MetadataImage, after)
 }
 
-function recordDeletions({ history }: Draft<KraftCluster>, all: readonly Metadata[], last: Metadata): void {
-  const idsIn = ({ topics }: Metadata): readonly number[] =>
+function recordDeletions({ history }: Draft<KraftCluster>, all: readonly MetadataImage[], last: MetadataImage): void {
+  const idsIn = ({ topics }: MetadataImage): readonly number[] =>
     Object.values(topics)
       .map(({ topicId }) => topicId)
       .sort((a, b) => a - b)
@@ -45,7 +45,7 @@ function recordRegistrations(draft: Draft<KraftCluster>, committed: number): voi
 }
 
 /** The requests before the accepted one are over. */
-function recordReassignments({ history }: Draft<KraftCluster>, metadata: Metadata, isNewest: boolean): void {
+function recordReassignments({ history }: Draft<KraftCluster>, metadata: MetadataImage, isNewest: boolean): void {
   for (const [partition, registration] of Object.entries(metadata.partitions)) {
     const known = history.reassigned[partition]
     if (known === undefined || known.topicId !== metadata.topics[topicOf(partition)]?.topicId) continue
@@ -61,7 +61,11 @@ function recordReassignments({ history }: Draft<KraftCluster>, metadata: Metadat
  * If no replica is eligible, the controller falls back on the last leader, which was the last member of the ISR. Kafka guarantees
  * nothing about records that this broker has lost from its disk (KIP-966).
  */
-function recordLastLeaders({ history, replicas }: Draft<KraftCluster>, before: Metadata, after: Metadata): void {
+function recordLastLeaders(
+  { history, replicas }: Draft<KraftCluster>,
+  before: MetadataImage,
+  after: MetadataImage,
+): void {
   for (const [partition, { leader, isRecovering }] of Object.entries(after.partitions)) {
     if (leader === null || !isRecovering || leader !== before.partitions[partition]?.lastLeader) continue
     const key = `${after.topics[topicOf(partition)]?.topicId}/${partition}`

@@ -1,8 +1,8 @@
 import * as z from "zod"
-import { inFlight, processesOf, sharedBudgets, start } from "../broker/cluster-config.ts"
-import { brokersAndClients, mistakesInTopics, shutdownOrder } from "../broker/index.ts"
-import { most, optionalBudget } from "../budgets.ts"
-import { mistakesInSites, sitesConfig } from "../network/sites.ts"
+import { inFlight, listProcessNames, sharedBudgets, start } from "../broker/cluster-config.ts"
+import { brokersAndClients, findTopicErrors, shutdownOrder } from "../broker/index.ts"
+import { budgetSchema, optionalBudget } from "../budgets.ts"
+import { findSiteErrors, sitesConfig } from "../network/sites.ts"
 import { lateConfig } from "../network/timing.ts"
 import {
   aboutPrompt,
@@ -15,52 +15,55 @@ import { upTo } from "../up-to.ts"
 import { kraftBehaviour } from "./behaviour.ts"
 import { controllerName } from "./quorum/voters.ts"
 
-const ofZooKeeperMode = most(0, "No effect: only the model `cluster` has this fault")
+const ofZooKeeperMode = budgetSchema(0, "No effect: only the model `cluster` has this fault")
 
 /** The shared budgets, and those of the controllers and their metadata log. */
 const budgets = sharedBudgets.extend({
-  controllerFailovers: most(
+  controllerFailovers: budgetSchema(
     1,
     "Another controller takes over, and some records that were not committed may be lost. Only with `grain: log`.",
   ),
-  controllerCrashes: most(1, "A controller crashes. Not with `grain: log`."),
-  lateAnswers: most(
+  controllerCrashes: budgetSchema(1, "A controller crashes. Not with `grain: log`."),
+  lateAnswers: budgetSchema(
     0,
     "A fetch response between controllers contains records that are newer than the request. Not with `grain: log`.",
   ),
-  controllerTailLosses: most(
+  controllerTailLosses: budgetSchema(
     1,
     "A controller restarts without what it had not written to disk. Only with `grain: voters`.",
   ),
-  controllerDiskLosses: most(0, "A controller restarts with a new, empty disk. Only with `grain: voters`."),
-  failedReplays: most(0, "A standby controller fails to apply a committed record. Only with `grain: voters`."),
-  snapshotsDeleted: most(
+  controllerDiskLosses: budgetSchema(0, "A controller restarts with a new, empty disk. Only with `grain: voters`."),
+  failedReplays: budgetSchema(0, "A standby controller fails to apply a committed record. Only with `grain: voters`."),
+  snapshotsDeleted: budgetSchema(
     0,
     "Something deletes the snapshot of a stopped controller. An operator restores it later. Only with `grain: voters`.",
   ),
-  controllerStops: most(0, "A quorum leader resigns in a controlled shutdown. Not with `grain: log`."),
-  removalTimeouts: most(
+  controllerStops: budgetSchema(0, "A quorum leader resigns in a controlled shutdown. Not with `grain: log`."),
+  removalTimeouts: budgetSchema(
     0,
     "The request to remove a voter times out before that is committed. Only with `grain: voters`.",
   ),
-  voterChanges: most(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
-  electionTimeouts: most(
+  voterChanges: budgetSchema(1, "A controller joins or leaves the voters. Only with `grain: voters`."),
+  electionTimeouts: budgetSchema(
     1,
     "A controller times out waiting for its leader, which is only slow. Not with `grain: log`.",
   ),
-  replicasRemoved: most(0, "An administrator removes one replica from a partition"),
+  replicasRemoved: budgetSchema(0, "An administrator removes one replica from a partition"),
   freeReassignments: optionalBudget(
     "An administrator reassigns a partition to any replicas, in any order. This leaves far more states to search than `reassignments`",
   ),
-  lateFencings: most(
+  lateFencings: budgetSchema(
     0,
     "A broker registers again after its session has ended, and before the controller has fenced it",
   ),
-  registrationsRepeated: most(
+  registrationsRepeated: budgetSchema(
     0,
     "A running broker registers again, as after an upgrade of the cluster's metadata version",
   ),
-  snapshotsLoaded: most(0, "A broker that is far behind loads a snapshot of the metadata instead of the records"),
+  snapshotsLoaded: budgetSchema(
+    0,
+    "A broker that is far behind loads a snapshot of the metadata instead of the records",
+  ),
   memberChanges: optionalBudget(
     "A controller restarts with another list of static voters. Such a quorum has no `voterChanges`. Only with `grain: voters`, and only with `voterIdentity: number`.",
   ),
@@ -124,8 +127,8 @@ export const kraftClusterConfig = z
     const { kafka, kraft, sites } = config
     const voters = upTo(kraft.controllers).map(controllerName)
     const controllers = ["controller", ...(kraft.grain === "log" ? [] : voters)]
-    for (const mistake of mistakesInSites(sites, [...processesOf(kafka), ...controllers]))
-      context.addIssue({ code: "custom", ...mistake })
+    for (const issue of findSiteErrors(sites, [...listProcessNames(kafka), ...controllers]))
+      context.addIssue({ code: "custom", ...issue })
     const count = kraft.controllers + kraft.spareControllers
     if (kraft.newMembers?.some((id) => id > count))
       context.addIssue({
@@ -133,9 +136,9 @@ export const kraftClusterConfig = z
         path: ["kraft", "newMembers"],
         message: `expected numbers up to ${count}, the sum of controllers and spareControllers`,
       })
-    for (const { path, message } of mistakesInTopics(kafka))
+    for (const { path, message } of findTopicErrors(kafka))
       context.addIssue({ code: "custom", path: ["kafka", "topics", ...path], message })
-    for (const mistake of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...mistake })
+    for (const issue of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...issue })
   })
   .overwrite(withTransactionBudgets)
 

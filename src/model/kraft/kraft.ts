@@ -1,24 +1,24 @@
-import { type Kafka, kafkaFrom, withFixedChoices } from "../broker/index.ts"
+import { createKafka, type Kafka, withFixedChoices } from "../broker/index.ts"
 import type { Rules as ReplacedRules } from "../rules.ts"
 import { transactionSupport } from "../transactions/replicated/support.ts"
 import { isrInMetadataLog } from "./brokers/isr-in-metadata-log.ts"
 import type { KraftClusterConfig } from "./config.ts"
-import type { Rules } from "./controller/elections.ts"
+import type { ControllerRules } from "./controller/elections.ts"
 import type { KraftCluster } from "./state.ts"
 
 /** The brokers of a cluster, and how its controller behaves. */
 export interface Kraft {
   readonly kafka: Kafka
-  readonly rules: Rules
+  readonly rules: ControllerRules
   /** Whether some controller is active, so that requests have a response. */
   isActive(state: Pick<KraftCluster, "controller">): boolean
 }
 
-export function kraftFrom(config: KraftClusterConfig, replacedRules: ReplacedRules = {}): Kraft {
+export function createKraft(config: KraftClusterConfig, replacedRules: ReplacedRules = {}): Kraft {
   const brokerEpochInAlterPartition = config.kraft.isrMemberEpochs === "compared" ? "compared" : "notSent"
   const behaviour = { ...withFixedChoices(config.kafka), brokerEpochInAlterPartition } as const
   return {
-    kafka: kafkaFrom(behaviour, isrInMetadataLog, {
+    kafka: createKafka(behaviour, isrInMetadataLog, {
       sendsTopicIds: true,
       namesFencedFollowers: () => config.kraft.fencedFollower === "named",
       transactions: transactionSupport(config),

@@ -1,9 +1,9 @@
 import { type PartitionName, partitionName, type TopicName } from "../broker/index.ts"
-import { changedKeys } from "../tables.ts"
-import type { Metadata } from "./state.ts"
+import { findChangedKeys } from "../tables.ts"
+import type { MetadataImage } from "./state.ts"
 
 /** The partitions of a topic, by index. */
-export function partitionsOf({ partitions }: Metadata, topic: TopicName): readonly PartitionName[] {
+export function partitionsOf({ partitions }: MetadataImage, topic: TopicName): readonly PartitionName[] {
   const found: PartitionName[] = []
   for (let next = partitionName(topic, 0); next in partitions; next = partitionName(topic, found.length))
     found.push(next)
@@ -17,8 +17,8 @@ export interface MetadataDelta {
 }
 
 /** What was created, changed or deleted between two versions (TopicsDelta). */
-export function metadataDelta(before: Metadata, after: Metadata): MetadataDelta {
-  const topics = changedKeys(before.topics, after.topics)
+export function diffMetadata(before: MetadataImage, after: MetadataImage): MetadataDelta {
+  const topics = findChangedKeys(before.topics, after.topics)
   const ofTopics = topics.flatMap((topic) => partitionsOf(after, topic))
-  return { topics, partitions: [...new Set([...ofTopics, ...changedKeys(before.partitions, after.partitions)])] }
+  return { topics, partitions: [...new Set([...ofTopics, ...findChangedKeys(before.partitions, after.partitions)])] }
 }

@@ -1,20 +1,20 @@
-import { indexOf, type Stored, type StoredMetadata, targetReplicas, topicOf } from "../broker/index.ts"
+import { type CommittedPartition, indexOf, type StoredMetadata, targetReplicas, topicOf } from "../broker/index.ts"
 import { committedVersion } from "./metadata-log.ts"
-import type { KraftCluster, Metadata } from "./state.ts"
+import type { KraftCluster, MetadataImage } from "./state.ts"
 
-const known = new WeakMap<Metadata, StoredMetadata>()
+const known = new WeakMap<MetadataImage, StoredMetadata>()
 
 /** The committed metadata, as the properties of every cluster read it. */
-export const metadataInLog = (state: KraftCluster): StoredMetadata => storedMetadataOf(committedVersion(state).metadata)
+export const metadataInLog = (state: KraftCluster): StoredMetadata => toStoredMetadata(committedVersion(state).metadata)
 
 /** Any version of the metadata in the same form. */
-export function storedMetadataOf(metadata: Metadata): StoredMetadata {
-  const found = known.get(metadata) ?? storedIn(metadata)
+export function toStoredMetadata(metadata: MetadataImage): StoredMetadata {
+  const found = known.get(metadata) ?? convertMetadata(metadata)
   known.set(metadata, found)
   return found
 }
 
-function storedIn({ brokers, topics, partitions }: Metadata): StoredMetadata {
+function convertMetadata({ brokers, topics, partitions }: MetadataImage): StoredMetadata {
   const unfenced = Object.entries(brokers).filter(([, { isFenced }]) => !isFenced)
   return {
     controllerEpoch: 0,
@@ -25,7 +25,7 @@ function storedIn({ brokers, topics, partitions }: Metadata): StoredMetadata {
         { ...registration, isBeingDeleted: false, assignment: assignmentOf(partitions, topic) },
       ]),
     ),
-    partitions: Object.entries(partitions).map(([partition, registration]): Stored => {
+    partitions: Object.entries(partitions).map(([partition, registration]): CommittedPartition => {
       const { replicas, leader, leaderEpoch, isr, elr, partitionEpoch, adding } = registration
       const target = targetReplicas(registration)
       const topicId = topics[topicOf(partition)]?.topicId ?? 0
@@ -46,7 +46,7 @@ function storedIn({ brokers, topics, partitions }: Metadata): StoredMetadata {
   }
 }
 
-const assignmentOf = (partitions: Metadata["partitions"], topic: string): readonly (readonly number[])[] =>
+const assignmentOf = (partitions: MetadataImage["partitions"], topic: string): readonly (readonly number[])[] =>
   Object.entries(partitions)
     .filter(([partition]) => topicOf(partition) === topic)
     .sort(([a], [b]) => indexOf(a) - indexOf(b))

@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
 import { current, original } from "../../engine/draft/index.ts"
 import { invariant } from "../../support/errors.ts"
-import { type PartitionMetadata, type PartitionName, topicOf } from "../broker/index.ts"
+import { type CachedPartition, type PartitionName, topicOf } from "../broker/index.ts"
 import { mapValues } from "../tables.ts"
-import type { KraftCluster, Metadata, MetadataLog, Version } from "./state.ts"
+import type { KraftCluster, MetadataImage, MetadataLog, VersionedMetadata } from "./state.ts"
 
 type Log = Pick<KraftCluster, "metadataLog">
 
@@ -11,31 +11,32 @@ type Log = Pick<KraftCluster, "metadataLog">
  * The metadata after all records, committed or not. The controller decides by it. A version never changes, so an effect gets
  * the value, which is much faster to read than its draft.
  */
-export function newestVersion({ metadataLog }: Log): Version {
+export function newestVersion({ metadataLog }: Log): VersionedMetadata {
   const newest = metadataLog.versions.at(-1)
   invariant(newest, "a metadata log without metadata")
   return original(newest)
 }
 
 /** The newest version up to an offset, also as a value. */
-export function versionAt({ versions }: MetadataLog, offset: number): Version {
+export function versionAt({ versions }: MetadataLog, offset: number): VersionedMetadata {
   const found = current(versions).findLast((version) => version.offset <= offset)
   invariant(found, `the metadata at offset ${offset} is forgotten`)
   return found
 }
 
-export const committedVersion = ({ metadataLog }: Log): Version => versionAt(metadataLog, metadataLog.committed)
+export const committedVersion = ({ metadataLog }: Log): VersionedMetadata =>
+  versionAt(metadataLog, metadataLog.committed)
 
 /** Appends a batch, and returns its offset. */
-export function append(draft: Draft<Log>, metadata: Metadata): number {
+export function append(draft: Draft<Log>, metadata: MetadataImage): number {
   const newest = newestVersion(draft)
   const offset = newest.offset + 1
-  draft.metadataLog.versions.push({ offset, metadata, ...inQuorum(newest) } as Draft<Version>)
+  draft.metadataLog.versions.push({ offset, metadata, ...inQuorum(newest) } as Draft<VersionedMetadata>)
   return offset
 }
 
 /** What the next version of the same leader has from the last one. */
-const inQuorum = ({ epoch, voters, directories }: Version): Partial<Version> => ({
+const inQuorum = ({ epoch, voters, directories }: VersionedMetadata): Partial<VersionedMetadata> => ({
   ...(epoch !== undefined && { epoch }),
   ...(voters !== undefined && { voters }),
   ...(directories !== undefined && { directories }),
@@ -59,10 +60,10 @@ export function forgetOldVersions(draft: Draft<Pick<KraftCluster, "metadataLog" 
 /** How a broker gets newer metadata: as records, or as a snapshot of what they come to. */
 export type MetadataSource = "records" | "snapshot"
 
-export type PartitionsKnown = Readonly<Record<PartitionName, PartitionMetadata>>
+export type PartitionsKnown = Readonly<Record<PartitionName, CachedPartition>>
 
 /** The partitions as a broker lists them for its clients. */
-export const partitionsIn = ({ topics, partitions }: Metadata): PartitionsKnown =>
+export const partitionsIn = ({ topics, partitions }: MetadataImage): PartitionsKnown =>
   mapValues(partitions, ({ leader, leaderEpoch }, partition) => ({
     topicId: topics[topicOf(partition)]?.topicId ?? 0,
     leader,

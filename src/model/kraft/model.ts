@@ -3,22 +3,22 @@ import { blameRules } from "../blame-rules.ts"
 import {
   brokerProcess,
   clientProcess,
-  coldDataPlane,
+  computeStartState,
   dataPlaneComponents,
   initialTopics,
   type Kafka,
+  newColdDataPlane,
   noKafkaHistory,
   noReplacedProcesses,
   partitionName,
   promptBetweenBrokersAndClients,
-  startState,
   withShutdownOrder,
 } from "../broker/index.ts"
-import { listed } from "../budgets.ts"
+import { toBudgets } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
-import { type PromptGroup, promptFrom } from "../network/prompt-groups.ts"
+import { type PromptGroup, selectPromptActions } from "../network/prompt-groups.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
-import { allLinks, ends, linkName } from "../network/state.ts"
+import { allLinks, linkName, splitLink } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
 import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
@@ -33,15 +33,15 @@ import { upTo } from "../up-to.ts"
 import { kraftActions } from "./actions/index.ts"
 import { startBroker } from "./brokers/processes.ts"
 import type { KraftClusterConfig } from "./config.ts"
-import { kraftStory } from "./descriptions/index.ts"
-import { kraftFrom } from "./kraft.ts"
+import { createKraftTimeline } from "./descriptions/index.ts"
+import { createKraft } from "./kraft.ts"
 import { metadataInLog } from "./metadata-in-log.ts"
 import { controllerProcess } from "./names.ts"
-import { controllerLinks, startedQuorum, votersActions } from "./quorum/index.ts"
+import { controllerLinks, newQuorum, votersActions } from "./quorum/index.ts"
 import { changesStaticVoters, withoutRunningSpares } from "./quorum/static-voters.ts"
 import type { VoterId } from "./quorum/voters.ts"
 import { kraftSchedule } from "./schedule.ts"
-import type { KraftCluster, Metadata } from "./state.ts"
+import type { KraftCluster, MetadataImage } from "./state.ts"
 
 const noSymmetry =
   "no two brokers are interchangeable: replicas are assigned and leaders preferred in the order of their ids"
@@ -83,7 +83,7 @@ export const kraftTransactions = (config: KraftClusterConfig, rules: Rules = {})
   config.transactions === undefined
     ? null
     : replicatedTransactions(
-        kraftFrom(config, rules).kafka,
+        createKraft(config, rules).kafka,
         config.transactions,
         config.budgets,
         metadataInLog,
@@ -92,14 +92,14 @@ export const kraftTransactions = (config: KraftClusterConfig, rules: Rules = {})
 
 /** The model `kraft`: brokers, their clients, and the controllers that keep the metadata in a log of their own. */
 export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Model<KraftCluster> {
-  const kraft = kraftFrom(config, rules)
+  const kraft = createKraft(config, rules)
   const { kafka } = kraft
   const voters = controllersOf(config)
-  const links = [...linksOf(kafka), ...controllerLinks(voters)].map(ends)
+  const links = [...listLinks(kafka), ...controllerLinks(voters)].map(splitLink)
   const channels = ["fetchChannels", "clientChannels", "controllerChannels"] as const
   const network: NetworkFaults<KraftCluster> = { links, channels, inFlight: config.inFlight }
   const single = [
-    ...kraftActions(kraft, listed(config.budgets), voters),
+    ...kraftActions(kraft, toBudgets(config.budgets), voters),
     ...(config.cutLinks === "heal" ? [healLink<KraftCluster>({ links })] : []),
     cutLink<KraftCluster>(network),
   ]
@@ -111,17 +111,17 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
   const plain: Model<KraftCluster> = {
     name: "kraft",
     components,
-    initial: changesStaticVoters(config.kraft, listed(config.budgets)) ? withoutRunningSpares(started) : started,
+    initial: changesStaticVoters(config.kraft, toBudgets(config.budgets)) ? withoutRunningSpares(started) : started,
     actions,
     symmetry: { none: noSymmetry },
-    story: kraftStory(voters.length > 0, rules),
+    story: createKraftTimeline(voters.length > 0, rules),
   }
   const cold = blameRules(withTransactions(plain, kafka, kraftTransactions(config, rules)), rules)
-  const prompt = promptFrom(
+  const prompt = selectPromptActions(
     [...config.prompt.flatMap((kind) => promptActions[kind]), ...promptDiskReports(config)],
     cold,
   )
-  const initial = startState(config.start, beforeInput(cold), rules, startBroker)
+  const initial = computeStartState(config.start, beforeInput(cold), rules, startBroker)
   return withTiming({ ...cold, initial }, prompt, config.late)
 }
 
@@ -129,11 +129,11 @@ export function kraftCluster(config: KraftClusterConfig, rules: Rules = {}): Mod
  * How `check` searches the controllers alone. Single votes show races within an election. Elections in one step leave room for
  * several leaders in a row. Undefined where the quorum is one process.
  */
-export function quorumAlone(config: KraftClusterConfig) {
+export function planQuorumSearch(config: KraftClusterConfig) {
   const voters = controllersOf(config)
   if (voters.length === 0) return undefined
   return {
-    actions: votersActions(kraftFrom(config), voters, listed(config.budgets)).map(({ name }) => name),
+    actions: votersActions(createKraft(config), voters, toBudgets(config.budgets)).map(({ name }) => name),
     about: "with early elections among the controllers alone",
     work: { electionTimeouts: 2 },
     settings: [{ prompt: config.prompt }, { prompt: [...new Set([...config.prompt, "elections"])] }],
@@ -153,7 +153,7 @@ export function coldStart(
   kafka: Kafka,
   voters: readonly VoterId[],
 ): KraftCluster {
-  const data = coldDataPlane(kafka)
+  const data = newColdDataPlane(kafka)
   const brokers = Object.fromEntries(
     Object.entries(data.brokers).map(([id, broker]) => [id, { ...broker, isStarting: true as const }]),
   )
@@ -162,9 +162,9 @@ export function coldStart(
   return {
     ...data,
     brokers,
-    links: Object.fromEntries([...linksOf(kafka), ...controllerLinks(voters)].map((link) => [link, true])),
-    budgets: { ...listed(budgets), ...siteBudgets(sites) },
-    ...noReplacedProcesses(listed(budgets)),
+    links: Object.fromEntries([...listLinks(kafka), ...controllerLinks(voters)].map((link) => [link, true])),
+    budgets: { ...toBudgets(budgets), ...siteBudgets(sites) },
+    ...noReplacedProcesses(toBudgets(budgets)),
     history: noKafkaHistory,
     ...(voters.length === 0
       ? {
@@ -172,7 +172,7 @@ export function coldStart(
           controller: { epoch: 1, sessions: [], stopping: {} },
           quorum: {},
         }
-      : startedQuorum(voters, metadata, kraft.grain === "voters" ? voters.slice(0, kraft.controllers) : undefined)),
+      : newQuorum(voters, metadata, kraft.grain === "voters" ? voters.slice(0, kraft.controllers) : undefined)),
     followers: Object.fromEntries(kafka.brokers.map((broker) => [broker, follower])),
     controllerChannels: Object.fromEntries(
       kafka.brokers
@@ -184,7 +184,7 @@ export function coldStart(
 }
 
 /** Kafka creates a partition with its first replica as the leader, so that one counts as its last leader. */
-function initialMetadata(kafka: Kafka, hasElr: boolean): Metadata {
+function initialMetadata(kafka: Kafka, hasElr: boolean): MetadataImage {
   const topics = initialTopics(kafka)
   const partition = (replicas: readonly number[]) => ({
     replicas,
@@ -210,7 +210,7 @@ function initialMetadata(kafka: Kafka, hasElr: boolean): Metadata {
 }
 
 /** The links that are used: between brokers, to the controller, and from clients to brokers. */
-function linksOf({ brokers, clients }: Kafka): string[] {
+function listLinks({ brokers, clients }: Kafka): string[] {
   const processes = brokers.map(brokerProcess)
   const toBrokers = [controllerProcess, ...clients.map(clientProcess)].flatMap((other) =>
     processes.flatMap((process) => [linkName(other, process), linkName(process, other)]),

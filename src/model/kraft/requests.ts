@@ -3,12 +3,12 @@ import { partitionName, type TopicName } from "../broker/index.ts"
 import type { AdminRequest, Answered } from "../broker/requests.ts"
 import { recordTarget } from "./actions/reassignment.ts"
 import type { KraftClusterConfig } from "./config.ts"
-import type { Decision } from "./controller/decision.ts"
+import type { ControllerDecision } from "./controller/decision.ts"
 import { withoutReassignment, withReplicas } from "./controller/reassign.ts"
 import { withElection } from "./controller/requested-election.ts"
 import { withSettings } from "./controller/topic-settings.ts"
 import { withAssignedTopic, withMorePartitions, withoutTopic } from "./controller/topics.ts"
-import { type Kraft, kraftFrom } from "./kraft.ts"
+import { createKraft, type Kraft } from "./kraft.ts"
 import { append, newestVersion } from "./metadata-log.ts"
 import type { KraftCluster } from "./state.ts"
 
@@ -22,7 +22,7 @@ export function administer(
   topic: TopicName,
   request: AdminRequest,
 ): Answered<KraftCluster> {
-  const kraft = kraftFrom(config)
+  const kraft = createKraft(config)
   if (!kraft.isActive(state)) return { state, answer: "REQUEST_TIMED_OUT" }
   const { metadata } = newestVersion(state)
   const decision = decide(kraft, state, topic, request)
@@ -40,7 +40,12 @@ export function administer(
 const partitionOf = (topic: TopicName, { partition = 0 }: { readonly partition?: number }): string =>
   partitionName(topic, partition)
 
-function decide({ kafka, rules }: Kraft, state: KraftCluster, topic: TopicName, request: AdminRequest): Decision {
+function decide(
+  { kafka, rules }: Kraft,
+  state: KraftCluster,
+  topic: TopicName,
+  request: AdminRequest,
+): ControllerDecision {
   const { metadata } = newestVersion(state)
   switch (request.is) {
     case "reassign":

@@ -1,13 +1,13 @@
 import { dataPlaneSchedule } from "../broker/schedule.ts"
-import { words } from "../schedule.ts"
+import { splitWords } from "../schedule.ts"
 
 /** The fixed order of the steps of a cluster with KRaft. See `inFixedOrder`. */
 export const kraftSchedule: readonly string[] = [
-  ...words(`
+  ...splitWords(`
     CheckpointHighWatermarks CommitMetadata StandForElection RequestVote AnnounceLeader FetchMetadataLog CommitAlone
     RestartController ResignWithoutMajority LeaveEpoch FailToLoadSnapshot RestoreSnapshot ExpireLostSession
     RegisterBroker LearnRegistration ReadMetadata SendHeartbeat AssignReplicasToDirs StopWithoutController HandleAlterPartition
     HandleAlterPartitionResponse RetryAlterPartition`),
   ...dataPlaneSchedule,
-  ...words("RestartBroker ReportOfflineReplicas HealLink HealSite ElectPeriodically"),
+  ...splitWords("RestartBroker ReportOfflineReplicas HealLink HealSite ElectPeriodically"),
 ]

@@ -5,7 +5,7 @@ import type { PartitionRegistration } from "./controller/partition.ts"
 import type { Voter, VoterId } from "./quorum/voters.ts"
 
 /** Replicas of one broker, each with the id of its topic. */
-export type Replicas = Readonly<Record<PartitionName, number>>
+export type ReplicaTopicIds = Readonly<Record<PartitionName, number>>
 
 /** A broker as the metadata log has it. */
 export interface BrokerRegistration {
@@ -16,9 +16,9 @@ export interface BrokerRegistration {
   /** Whether it is in a controlled shutdown. */
   readonly isStopping: boolean
   /** Its replicas in failed log directories. They may not lead. */
-  readonly offline?: Replicas
+  readonly offline?: ReplicaTopicIds
   /** Its replicas that the controller still has on a disk that was replaced. They may not lead either. */
-  readonly onOldDisk?: Replicas
+  readonly onOldDisk?: ReplicaTopicIds
 }
 
 export interface TopicRegistration {
@@ -36,7 +36,7 @@ export interface StaleElrEntry {
 }
 
 /** What the records of the metadata log add up to. */
-export interface Metadata {
+export interface MetadataImage {
   readonly brokers: Readonly<Record<BrokerId, BrokerRegistration>>
   readonly topics: Readonly<Record<TopicName, TopicRegistration>>
   readonly partitions: Readonly<Record<PartitionName, PartitionRegistration>>
@@ -45,9 +45,9 @@ export interface Metadata {
 }
 
 /** The metadata after a batch of records. The offset is that of the batch. */
-export interface Version {
+export interface VersionedMetadata {
   readonly offset: number
-  readonly metadata: Metadata
+  readonly metadata: MetadataImage
   /** The epoch of the leader that appended it. Only where the quorum has several voters. */
   readonly epoch?: number
   /** The voters from here on. Only where they can change. */
@@ -59,7 +59,7 @@ export interface Version {
 /** The log of the KRaft quorum. In place of its records, it has the metadata after each batch. */
 export interface MetadataLog {
   /** Oldest first, and at least one. Versions that every running broker has passed are left out. */
-  readonly versions: readonly Version[]
+  readonly versions: readonly VersionedMetadata[]
   /** The last offset that a majority of the quorum has. */
   readonly committed: number
 }
@@ -96,7 +96,7 @@ export interface MetadataFollower {
 type MessageOf<Kind extends ControllerMessage["kind"]> = Extract<ControllerMessage, { kind: Kind }>
 
 /** The controller responds once the records behind a response are committed. */
-export type KraftMessage =
+export type KraftControllerMessage =
   | MessageOf<"AlterPartition">
   | (MessageOf<"AlterPartitionResponse"> & { readonly committedAt: number })
 
@@ -107,5 +107,5 @@ export interface KraftCluster extends DataPlane {
   /** The controllers, where the quorum has several voters. */
   readonly quorum: Readonly<Record<VoterId, Voter>>
   readonly followers: Readonly<Record<BrokerId, MetadataFollower>>
-  readonly controllerChannels: Channels<KraftMessage>
+  readonly controllerChannels: Channels<KraftControllerMessage>
 }

@@ -14,7 +14,7 @@ export const connected = (links: Links, a: ProcessName, b: ProcessName): boolean
   carries(links, a, b) && carries(links, b, a)
 
 /** The next message to arrive, or `undefined` if there is none or the link is cut. */
-export function arriving<Message>(
+export function peekMessage<Message>(
   channels: Channels<Message>,
   links: Links,
   from: ProcessName,

@@ -2,14 +2,14 @@ import { dataText } from "../../engine/data.ts"
 import { invariant } from "../../support/errors.ts"
 
 /** A message, or another step of the protocol, that can be delivered now. */
-export interface Delivery {
+export interface PromptDelivery {
   /** Its position in the order of all possible deliveries. */
   readonly place: number
   take(): void
 }
 
 /** The first delivery after a position, or the very first if there is none. */
-type NextBehind = (place: number) => Delivery | undefined
+type FindNextDelivery = (place: number) => PromptDelivery | undefined
 
 /** If neither an end nor a repeated state has come after so many deliveries, none will. */
 const deliveriesMax = 10_000
@@ -19,12 +19,12 @@ const deliveriesMax = 10_000
  * when a state repeats. In that case more deliveries would lead to nothing new: the messages stay where they are, and
  * other steps may end the cycle. It always stops at the same state of a cycle, however the cycle was entered.
  */
-export function deliverInTurn(draft: object, nextBehind: NextBehind): void {
-  const turns = newTurns(nextBehind)
-  const round = roundOf(draft, turns)
-  if (round === 0) return
+export function deliverInTurn(draft: object, findNext: FindNextDelivery): void {
+  const turns = newTurns(findNext)
+  const cycleLength = findCycleLength(draft, turns)
+  if (cycleLength === 0) return
   let least = dataText(draft)
-  for (let count = 0; count < round; count += 1) {
+  for (let count = 0; count < cycleLength; count += 1) {
     turns.deliver()
     const now = dataText(draft)
     if (now < least) least = now
@@ -39,12 +39,12 @@ interface Turns {
   deliver(): boolean
 }
 
-function newTurns(nextBehind: NextBehind): Turns {
+function newTurns(findNext: FindNextDelivery): Turns {
   let last = -1
   return {
     last: () => last,
     deliver() {
-      const next = nextBehind(last)
+      const next = findNext(last)
       if (next === undefined) return false
       next.take()
       last = next.place
@@ -57,7 +57,7 @@ function newTurns(nextBehind: NextBehind): Turns {
  * Delivers until a state repeats at the same turn, and returns the length of that cycle, or 0 if nothing is left to
  * deliver (Brent's method).
  */
-function roundOf(draft: object, turns: Turns): number {
+function findCycleLength(draft: object, turns: Turns): number {
   const stateAtTurn = () => `${turns.last()} ${dataText(draft)}`
   let mark = stateAtTurn()
   let since = 0

@@ -1,30 +1,30 @@
 import type { Happening, Message } from "../../engine/index.ts"
-import { type Channels, ends, type ProcessName } from "./state.ts"
+import { type Channels, type ProcessName, splitLink } from "./state.ts"
 
 /** A process as one would say it: `broker 1` for `broker1`, `ZooKeeper 1` for `zk1`. */
-export const processText = (process: ProcessName): string =>
+export const formatProcess = (process: ProcessName): string =>
   process.replace(/^zk(?=\d)/, "ZooKeeper").replace(/(?<=\D)(?=\d+$)/, " ")
 
 /** The messages in some channels. `describe` may rename the two processes, or leave a message out. */
-export const messagesIn = <M>(
+export const describeMessages = <M>(
   channels: Channels<M>,
   describe: (message: M, between: Pick<Message, "from" | "to">) => Message | undefined,
 ): readonly Message[] =>
   Object.entries(channels).flatMap(([link, messages]) => {
-    const { from, to } = ends(link)
-    return messages.flatMap((message) => describe(message, { from: processText(from), to: processText(to) }) ?? [])
+    const { from, to } = splitLink(link)
+    return messages.flatMap((message) => describe(message, { from: formatProcess(from), to: formatProcess(to) }) ?? [])
   })
 
 /** What a process received, and from whom. `what` has its article: `a fetch`, `the fetch response`. */
-export const received = (to: string, what: string, from: string): Happening => ({
+export const describeReceipt = (to: string, what: string, from: string): Happening => ({
   who: to,
   does: `receives ${what} from ${from}`,
   isMinor: true,
-  arrow: { from, to, says: messageText(what) },
+  arrow: { from, to, says: formatArrowLabel(what) },
 })
 
 /** `the response to its fetch` → `response to fetch` */
-const messageText = (what: string): string =>
+const formatArrowLabel = (what: string): string =>
   what
     .replace(/^(?:an?|the) /, "")
     .replace(" its ", " ")
@@ -32,8 +32,8 @@ const messageText = (what: string): string =>
 
 const arrow = ({ from, to }: Readonly<Record<string, unknown>>, link: "cut" | "healed"): Pick<Happening, "arrow"> => ({
   arrow: {
-    from: processText(String(from)),
-    to: processText(String(to)),
+    from: formatProcess(String(from)),
+    to: formatProcess(String(to)),
     says: link === "cut" ? "cut" : "works again",
     link,
   },
@@ -42,10 +42,11 @@ const arrow = ({ from, to }: Readonly<Record<string, unknown>>, link: "cut" | "h
 const link = ({ from, to }: Readonly<Record<string, unknown>>): string =>
   `the link from ${withArticle(from)} to ${withArticle(to)}`
 
-const withArticle = (process: unknown): string => processText(String(process)).replace(/^controller$/, "the controller")
+const withArticle = (process: unknown): string =>
+  formatProcess(String(process)).replace(/^controller$/, "the controller")
 
 /** What becomes of the network, by action. */
-export const networkDeeds: Readonly<Record<string, (choice: Readonly<Record<string, unknown>>) => Happening>> = {
+export const networkDescriptions: Readonly<Record<string, (choice: Readonly<Record<string, unknown>>) => Happening>> = {
   CutLink: (choice) => ({
     who: link(choice),
     does: choice.inFlight === "dropped" ? "is cut, which drops its in-flight messages" : "is cut",

@@ -1,8 +1,8 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
-import { cutLink, healLink, type Networked } from "./faults.ts"
+import { cutLink, healLink, type NetworkedState } from "./faults.ts"
 
-interface State extends Networked {
+interface State extends NetworkedState {
   readonly channels: Readonly<Record<string, readonly string[]>>
 }
 

@@ -3,13 +3,13 @@ import { type Action, action } from "../../engine/model.ts"
 import { type Links, linkName, type ProcessName } from "./state.ts"
 
 /** A state with links that can be cut, within a budget. */
-export interface Networked {
+export interface NetworkedState {
   readonly links: Links
   readonly budgets: Readonly<Record<string, number>>
 }
 
 /** The links that can be cut, and the components of the state that hold messages on them. */
-export interface NetworkFaults<S extends Networked> {
+export interface NetworkFaults<S extends NetworkedState> {
   readonly links: readonly { readonly from: ProcessName; readonly to: ProcessName }[]
   readonly channels: readonly (keyof S & string)[]
   /** What happens to the messages on a link that is cut. */
@@ -24,7 +24,7 @@ export interface NetworkFaults<S extends Networked> {
 type Cut = { readonly from: ProcessName; readonly to: ProcessName; readonly inFlight: "kept" | "dropped" }
 
 /** A link stops carrying messages in one direction. Messages on their way are kept for later, or lost. */
-export function cutLink<S extends Networked>({ links, channels, inFlight, onLoss }: NetworkFaults<S>): Action<S> {
+export function cutLink<S extends NetworkedState>({ links, channels, inFlight, onLoss }: NetworkFaults<S>): Action<S> {
   const choices: readonly Cut[] = links.flatMap(({ from, to }) =>
     (inFlight === "either" ? (["kept", "dropped"] as const) : ([inFlight] as const)).map((what) => ({
       from,
@@ -38,7 +38,7 @@ export function cutLink<S extends Networked>({ links, channels, inFlight, onLoss
     cites: ["network.cut", "network.fifo"],
     choices,
     guard: (state, { from, to, inFlight: what }) => {
-      const { links: now } = state as unknown as Networked
+      const { links: now } = state as unknown as NetworkedState
       if (now[linkName(from, to)] === false) return false
       return inFlight !== "either" || what === "kept" || isBusy(state, channels, linkName(from, to))
     },
@@ -48,13 +48,13 @@ export function cutLink<S extends Networked>({ links, channels, inFlight, onLoss
 }
 
 /** Breaks one link, and loses the messages on it where they are not kept. */
-export function breakLink<S extends Networked>(
+export function breakLink<S extends NetworkedState>(
   draft: Draft<S>,
   { channels, onLoss }: Pick<NetworkFaults<S>, "channels" | "onLoss">,
   { from, to }: Pick<Cut, "from" | "to">,
   inFlight: Cut["inFlight"],
 ): void {
-  const { links } = draft as Draft<Networked>
+  const { links } = draft as Draft<NetworkedState>
   links[linkName(from, to)] = false
   if (inFlight === "kept") return
   let isLost = false
@@ -63,14 +63,14 @@ export function breakLink<S extends Networked>(
 }
 
 /** A cut link carries messages again. */
-export const healLink = <S extends Networked>({ links }: Pick<NetworkFaults<S>, "links">): Action<S> =>
+export const healLink = <S extends NetworkedState>({ links }: Pick<NetworkFaults<S>, "links">): Action<S> =>
   action<S, { readonly from: ProcessName; readonly to: ProcessName }>("HealLink", {
     kind: "healing",
     cites: ["network.cut"],
     choices: links,
-    guard: (state, { from, to }) => (state as unknown as Networked).links[linkName(from, to)] === false,
+    guard: (state, { from, to }) => (state as unknown as NetworkedState).links[linkName(from, to)] === false,
     effect: (draft, { from, to }) => {
-      const { links: now } = draft as Draft<Networked>
+      const { links: now } = draft as Draft<NetworkedState>
       now[linkName(from, to)] = true
     },
   })

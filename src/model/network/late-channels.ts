@@ -1,12 +1,12 @@
 import type { Visible } from "../../engine/model.ts"
-import type { Prompt } from "./prompt.ts"
-import { type Channels, ends, linkName, type ProcessName } from "./state.ts"
+import type { PromptAction } from "./prompt.ts"
+import { type Channels, linkName, type ProcessName, splitLink } from "./state.ts"
 
 /**
  * A channel that can become late: one kind of connection in one direction. A prompt action that waits for no message
  * counts as one channel, for all processes together.
  */
-export type Channel =
+export type DelayableChannel =
   | { readonly channels: string; readonly from: ProcessName; readonly to: ProcessName }
   | { readonly action: string }
 
@@ -16,17 +16,17 @@ export interface WithLateChannels {
 }
 
 /** The key of a channel in `lateChannels`. */
-export const channelName = (channel: Channel): string =>
+export const channelName = (channel: DelayableChannel): string =>
   "action" in channel ? channel.action : nameOnLink(channel.channels, linkName(channel.from, channel.to))
 
 const nameOnLink = (key: string, link: string): string => `${key} ${link}`
 
 /** The channels of some prompt actions, each once. */
-export function channelsOf<S>(prompt: readonly Prompt<S>[]): readonly Channel[] {
-  const all = prompt.flatMap(({ action, carriers }): Channel[] =>
+export function listChannels<S>(prompt: readonly PromptAction<S>[]): readonly DelayableChannel[] {
+  const all = prompt.flatMap(({ action, carriers }): DelayableChannel[] =>
     carriers === null
       ? [{ action: action.name }]
-      : carriers.links.map((link) => ({ channels: carriers.key, ...ends(link) })),
+      : carriers.links.map((link) => ({ channels: carriers.key, ...splitLink(link) })),
   )
   return [...new Map(all.map((channel) => [channelName(channel), channel])).values()]
 }
@@ -37,7 +37,7 @@ export const isLate = (state: object, name: string): boolean => (state as WithLa
  * Whether an enabled step belongs to a late channel. Actions do not declare which link they read. So we test whether the
  * guard still allows the step without the late messages.
  */
-export function isLateStep<S>({ action, carriers }: Prompt<S>, state: Visible<S>, choice: unknown): boolean {
+export function isLateStep<S>({ action, carriers }: PromptAction<S>, state: Visible<S>, choice: unknown): boolean {
   return carriers === null ? isLate(state, action.name) : !action.guard(withoutLate(state, carriers.key), choice)
 }
 

@@ -1,16 +1,27 @@
 import type { Draft } from "immer"
 import type { Happening, Step, Story } from "../../engine/index.ts"
 import { type Action, action, type Components, type Model } from "../../engine/model.ts"
-import { processText } from "./descriptions.ts"
-import type { Networked } from "./faults.ts"
-import { type Channel, channelName, channelsOf, isLate, isLateStep, type WithLateChannels } from "./late-channels.ts"
-import { type Prompt, withDeliveries } from "./prompt.ts"
+import { formatProcess } from "./descriptions.ts"
+import type { NetworkedState } from "./faults.ts"
+import {
+  channelName,
+  type DelayableChannel,
+  isLate,
+  isLateStep,
+  listChannels,
+  type WithLateChannels,
+} from "./late-channels.ts"
+import { type PromptAction, withDeliveries } from "./prompt.ts"
 
 /**
  * A model whose prompt actions happen at once, except on up to `late` channels of each run. The messages of a late channel
  * arrive in protocol steps of their own. So every fair run delivers them, also while faults stay.
  */
-export function withLate<S extends Networked>(model: Model<S>, prompt: readonly Prompt<S>[], late: number): Model<S> {
+export function withLate<S extends NetworkedState>(
+  model: Model<S>,
+  prompt: readonly PromptAction<S>[],
+  late: number,
+): Model<S> {
   const atOnce = prompt.map((one) => ({
     ...one,
     action: onlyIf(one.action, (state, choice) => !isLateStep(one, state, choice)),
@@ -26,7 +37,7 @@ export function withLate<S extends Networked>(model: Model<S>, prompt: readonly 
   const { story } = delivering
   return {
     ...delivering,
-    actions: [...delivering.actions, delayChannel(channelsOf(prompt))],
+    actions: [...delivering.actions, delayChannel(listChannels(prompt))],
     ...(story && { story: withLateSteps(story) }),
   }
 }
@@ -37,15 +48,15 @@ const onlyIf = <S>(given: Action<S>, also: Action<S>["guard"]): Action<S> => ({
 })
 
 /** A channel is late for the rest of the run. This step delivers nothing, so several channels can become late together. */
-const delayChannel = <S extends Networked>(choices: readonly Channel[]): Action<S> =>
-  action<S, Channel>("DelayChannel", {
+const delayChannel = <S extends NetworkedState>(choices: readonly DelayableChannel[]): Action<S> =>
+  action<S, DelayableChannel>("DelayChannel", {
     kind: "fault",
     spends: "late",
     cites: ["network.fifo"],
     choices,
     guard: (state, channel) => !isLate(state, channelName(channel)),
     effect(draft, channel) {
-      const state = draft as unknown as Draft<Networked & WithLateChannels>
+      const state = draft as unknown as Draft<NetworkedState & WithLateChannels>
       state.lateChannels[channelName(channel)] = true
     },
   })
@@ -53,11 +64,11 @@ const delayChannel = <S extends Networked>(choices: readonly Channel[]): Action<
 /** Adds the step that only a model with `late` has to its timeline. */
 const withLateSteps = <S>(story: Story<S>): Story<S> => ({
   ...story,
-  happenings: (before, after, step, where) => [...deedOf(step), ...story.happenings(before, after, step, where)],
+  happenings: (before, after, step, where) => [...describeDelay(step), ...story.happenings(before, after, step, where)],
 })
 
-function deedOf({ action, choice }: Step): readonly Happening[] {
-  return action === "DelayChannel" ? [{ who: channelText(choice as Channel), does: "becomes late" }] : []
+function describeDelay({ action, choice }: Step): readonly Happening[] {
+  return action === "DelayChannel" ? [{ who: formatChannel(choice as DelayableChannel), does: "becomes late" }] : []
 }
 
 const kinds: Readonly<Record<string, string>> = {
@@ -67,9 +78,9 @@ const kinds: Readonly<Record<string, string>> = {
 }
 
 /** `the control channel from broker 1 to broker 2` */
-function channelText(channel: Channel): string {
+function formatChannel(channel: DelayableChannel): string {
   if ("action" in channel) return `the action ${channel.action}`
   const { channels, from, to } = channel
   const kind = kinds[channels] ?? channels.replace(/Channels$/, "")
-  return `the ${kind} channel from ${processText(from)} to ${from === to ? "itself" : processText(to)}`
+  return `the ${kind} channel from ${formatProcess(from)} to ${from === to ? "itself" : formatProcess(to)}`
 }

@@ -1,5 +1,5 @@
 import type { Model } from "../../engine/index.ts"
-import type { Prompt } from "./prompt.ts"
+import type { PromptAction } from "./prompt.ts"
 
 /** Actions that handle the messages of one kind of channel, or that need no message. */
 export interface PromptGroup<S> {
@@ -8,17 +8,17 @@ export interface PromptGroup<S> {
 }
 
 /** The actions of some groups, in the order of the model's actions. They happen as soon as they can. */
-export function promptFrom<S extends object>(
+export function selectPromptActions<S extends object>(
   groups: readonly PromptGroup<S>[],
   { actions, initial }: Pick<Model<S>, "actions" | "initial">,
-): Prompt<S>[] {
+): PromptAction<S>[] {
   const carriers = new Map(
     Object.entries(initial).map(([key, entries]) => [
       key,
       { key: key as keyof S & string, links: Object.keys(entries) },
     ]),
   )
-  return actions.flatMap((action): Prompt<S>[] => {
+  return actions.flatMap((action): PromptAction<S>[] => {
     const group = groups.find((one) => one.actions.includes(action.name))
     return group === undefined ? [] : [{ action, carriers: carriers.get(group.from ?? "") ?? null }]
   })

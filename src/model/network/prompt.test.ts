@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { action, changed } from "../../engine/index.ts"
-import { type Prompt, withPrompt } from "./prompt.ts"
+import { type PromptAction, withPrompt } from "./prompt.ts"
 
 /**
  * A token that four holders pass on for as long as one of them has it, letters that wait, and a count of the passes.
@@ -53,7 +53,7 @@ const post = action<State, unknown>("Post", {
   },
 })
 
-const promptly = (...actions: readonly Prompt<State>["action"][]) =>
+const promptly = (...actions: readonly PromptAction<State>["action"][]) =>
   withPrompt<State>(
     [hand, post, ...actions],
     actions.map((one) => ({ action: one, carriers: null })),

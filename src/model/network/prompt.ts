@@ -3,26 +3,26 @@ import { changed } from "../../engine/draft/index.ts"
 import type { Action, Model, Step, Visible } from "../../engine/model.ts"
 import { inStages, type Stages } from "../../engine/stages.ts"
 import type { FinerStep } from "../../engine/story.ts"
-import { type Delivery, deliverInTurn } from "./delivery-cycles.ts"
+import { deliverInTurn, type PromptDelivery } from "./delivery-cycles.ts"
 import type { Channels, LinkName } from "./state.ts"
 
 /** More deliveries than a step causes, unless messages go round in circles. */
 const deliveriesBeforeCycleCheck = 1_000
 
 /** Channels of one kind: their component of the state, and their links. */
-export interface Carriers<S> {
+export interface PromptChannels<S> {
   readonly key: keyof S & string
   readonly links: readonly LinkName[]
 }
 
 /** An action that happens as soon as it is enabled. */
-export interface Prompt<S> {
+export interface PromptAction<S> {
   readonly action: Action<S>
   /**
    * The channels that carry the action's messages. While they are empty, its guards are not called. Null if the action
    * does not wait for messages.
    */
-  readonly carriers: Carriers<S> | null
+  readonly carriers: PromptChannels<S> | null
 }
 
 /**
@@ -32,7 +32,7 @@ export interface Prompt<S> {
  */
 export function withPrompt<S extends object>(
   actions: readonly Action<S>[],
-  prompt: readonly Prompt<S>[],
+  prompt: readonly PromptAction<S>[],
 ): readonly Action<S>[] {
   if (prompt.length === 0) return actions
   const deliverAll = newDeliverer(prompt)
@@ -48,12 +48,12 @@ export function withPrompt<S extends object>(
 }
 
 /** The same for a whole model. Its timeline also lists the deliveries within each step. */
-export function withDeliveries<S extends object>(model: Model<S>, prompt: readonly Prompt<S>[]): Model<S> {
+export function withDeliveries<S extends object>(model: Model<S>, prompt: readonly PromptAction<S>[]): Model<S> {
   const { actions, story } = model
   return {
     ...model,
     actions: withPrompt(actions, prompt),
-    ...(story && { story: { ...story, within: (before, step) => finerSteps(actions, prompt, before, step) } }),
+    ...(story && { story: { ...story, within: (before, step) => listFinerSteps(actions, prompt, before, step) } }),
   }
 }
 
@@ -64,9 +64,9 @@ const finerStepsMax = 200
  * The finer steps that a step of `withPrompt` stands for: the action itself, and all that happens at once because of it.
  * Empty where nothing does.
  */
-function finerSteps<S extends object>(
+function listFinerSteps<S extends object>(
   actions: readonly Action<S>[],
-  prompt: readonly Prompt<S>[],
+  prompt: readonly PromptAction<S>[],
   before: S,
   { action: name, choice }: Step,
 ): readonly FinerStep<S>[] {
@@ -79,7 +79,7 @@ function finerSteps<S extends object>(
   while (steps.length < finerStepsMax) {
     let next: Step | undefined
     after = changed(after, (draft: Draft<S>) => {
-      const delivery = nextBehind(draft as S, prompt, -1)
+      const delivery = findNextDelivery(draft as S, prompt, -1)
       next = delivery && { action: delivery.action.name, choice: delivery.choice }
       delivery?.action.effect(draft, delivery.choice)
     })
@@ -90,17 +90,17 @@ function finerSteps<S extends object>(
 }
 
 /** Positions reserved for the choices of one action. */
-const placesEach = 1_000_000
+const positionsPerAction = 1_000_000
 
 /**
  * Runs the enabled actions, the first one first, until none is enabled. This never ends if messages go round in
  * circles, such as those of a follower that asks again whenever it is rejected. `deliverInTurn` handles that case.
  */
-function newDeliverer<S extends object>(prompt: readonly Prompt<S>[]): (stages: Stages<S>) => void {
-  const first = (state: S): Next<S> | undefined => nextBehind(state, prompt, -1)
+function newDeliverer<S extends object>(prompt: readonly PromptAction<S>[]): (stages: Stages<S>) => void {
+  const first = (state: S): NextDelivery<S> | undefined => findNextDelivery(state, prompt, -1)
   const inTurn = (draft: Draft<S>): void =>
     deliverInTurn(draft as object, (behind) => {
-      const next = nextBehind(draft as S, prompt, behind)
+      const next = findNextDelivery(draft as S, prompt, behind)
       return next && { place: next.place, take: () => next.action.effect(draft, next.choice) }
     })
   return (stages) => {
@@ -114,28 +114,32 @@ function newDeliverer<S extends object>(prompt: readonly Prompt<S>[]): (stages: 
 }
 
 /** The same on a draft. */
-export const deliver = <S extends object>(draft: Draft<S>, prompt: readonly Prompt<S>[]): void =>
+export const deliver = <S extends object>(draft: Draft<S>, prompt: readonly PromptAction<S>[]): void =>
   inStages<S, null>(newDeliverer(prompt))(draft, null)
 
 /** A delivery that is possible now. */
-interface Next<S> extends Pick<Delivery, "place"> {
+interface NextDelivery<S> extends Pick<PromptDelivery, "place"> {
   readonly action: Action<S>
   readonly choice: unknown
 }
 
 /** The first possible delivery after a position, or the very first if there is none. */
-function nextBehind<S>(state: S, prompt: readonly Prompt<S>[], behind: number): Next<S> | undefined {
-  const known = new Map<Carriers<S>, boolean>()
-  const areBusy = (carriers: Carriers<S>): boolean => {
-    const isBusy = known.get(carriers) ?? carriesSomething(state, carriers)
+function findNextDelivery<S>(
+  state: S,
+  prompt: readonly PromptAction<S>[],
+  behind: number,
+): NextDelivery<S> | undefined {
+  const known = new Map<PromptChannels<S>, boolean>()
+  const areBusy = (carriers: PromptChannels<S>): boolean => {
+    const isBusy = known.get(carriers) ?? hasMessages(state, carriers)
     known.set(carriers, isBusy)
     return isBusy
   }
-  let first: Next<S> | undefined
+  let first: NextDelivery<S> | undefined
   let places = 0
   for (const { action, carriers } of prompt) {
     let place = places
-    places += placesEach
+    places += positionsPerAction
     if (carriers !== null && !areBusy(carriers)) continue
     const { choices, guard } = action
     for (const choice of typeof choices === "function" ? choices(state) : choices) {
@@ -150,7 +154,7 @@ function nextBehind<S>(state: S, prompt: readonly Prompt<S>[], behind: number): 
   return first
 }
 
-function carriesSomething<S>(state: Visible<S>, { key, links }: Carriers<S>): boolean {
+function hasMessages<S>(state: Visible<S>, { key, links }: PromptChannels<S>): boolean {
   const channels = (state as Record<string, unknown>)[key] as Channels<unknown>
   return links.some((link) => (channels[link]?.length ?? 0) > 0)
 }

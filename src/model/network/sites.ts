@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import * as z from "zod"
 import { type Action, action } from "../../engine/model.ts"
-import { affords, spend } from "../budgets.ts"
-import { breakLink, type Networked, type NetworkFaults } from "./faults.ts"
+import { hasBudget, spend } from "../budgets.ts"
+import { breakLink, type NetworkedState, type NetworkFaults } from "./faults.ts"
 import { linkName, type ProcessName } from "./state.ts"
 
 /** Processes that fail together, such as those of a rack or a data centre. */
@@ -27,10 +27,10 @@ export const sitesConfig = z
     "Sites or racks. Each is isolated by a network partition, or fails, in one step. Processes in no site are outside all of them.",
   )
 
-export type Sites = z.output<typeof sitesConfig>
+export type SitesConfig = z.output<typeof sitesConfig>
 
 /** The errors in the sites of a configuration: unknown processes, and processes in two sites. */
-export function mistakesInSites(sites: Sites, known: readonly ProcessName[]) {
+export function findSiteErrors(sites: SitesConfig, known: readonly ProcessName[]) {
   const seen = new Set<ProcessName>()
   return Object.entries(sites ?? {}).flatMap(([name, { processes }]) =>
     processes.flatMap((process, index) => {
@@ -47,7 +47,7 @@ const cutsOf = (site: string): string => `cuts of ${site}`
 const failuresOf = (site: string): string => `failures of ${site}`
 
 /** What the faults of the sites may spend. */
-export const siteBudgets = (sites: Sites): Readonly<Record<string, number>> =>
+export const siteBudgets = (sites: SitesConfig): Readonly<Record<string, number>> =>
   Object.fromEntries(
     Object.entries(sites ?? {}).flatMap(([site, { cuts, failures }]) => [
       [cutsOf(site), cuts],
@@ -66,9 +66,9 @@ const crashes = [
 ] as const
 
 /** Adds the faults of sites to the actions of a model. */
-export function withSites<S extends Networked>(
+export function withSites<S extends NetworkedState>(
   actions: readonly Action<S>[],
-  sites: Sites,
+  sites: SitesConfig,
   { links, channels, inFlight, onLoss }: NetworkFaults<S>,
 ): readonly Action<S>[] {
   if (sites === undefined) return actions
@@ -80,17 +80,17 @@ export function withSites<S extends Networked>(
     ]),
   )
   const borderOf = (site: string): readonly Link[] => borders.get(site) ?? []
-  const isCutOff = (state: Pick<Networked, "links">, site: string): boolean =>
+  const isCutOff = (state: Pick<NetworkedState, "links">, site: string): boolean =>
     borderOf(site).length > 0 && borderOf(site).every(({ from, to }) => state.links[linkName(from, to)] === false)
-  const networkOf = (state: unknown): Networked => state as Networked
+  const networkOf = (state: unknown): NetworkedState => state as NetworkedState
 
   const cutSite = action<S, Choice>("CutSite", {
     kind: "fault",
     cites: ["network.cut"],
     choices,
-    guard: (state, { site }) => affords(networkOf(state), cutsOf(site)) && !isCutOff(networkOf(state), site),
+    guard: (state, { site }) => hasBudget(networkOf(state), cutsOf(site)) && !isCutOff(networkOf(state), site),
     effect(draft, { site }) {
-      spend(draft as Draft<Networked>, cutsOf(site))
+      spend(draft as Draft<NetworkedState>, cutsOf(site))
       for (const { from, to } of borderOf(site))
         breakLink(
           draft,
@@ -107,7 +107,7 @@ export function withSites<S extends Networked>(
     choices,
     guard: (state, { site }) => isCutOff(networkOf(state), site),
     effect(draft, { site }) {
-      const { links: now } = draft as Draft<Networked>
+      const { links: now } = draft as Draft<NetworkedState>
       for (const { from, to } of borderOf(site)) now[linkName(from, to)] = true
     },
   })
@@ -125,10 +125,10 @@ export function withSites<S extends Networked>(
     kind: "fault",
     cites: ["network.crash"],
     choices,
-    guard: (state, { site }) => affords(networkOf(state), failuresOf(site)) && crashesIn(site).length > 0,
+    guard: (state, { site }) => hasBudget(networkOf(state), failuresOf(site)) && crashesIn(site).length > 0,
     effect(draft, { site }) {
-      const { budgets } = draft as Draft<Networked>
-      spend(draft as Draft<Networked>, failuresOf(site))
+      const { budgets } = draft as Draft<NetworkedState>
+      spend(draft as Draft<NetworkedState>, failuresOf(site))
       for (const { definition, budget, choice } of crashesIn(site)) {
         const before = budgets[budget] ?? 0
         budgets[budget] = before + 1

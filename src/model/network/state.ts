@@ -18,7 +18,7 @@ export type Channels<Message> = Readonly<Record<LinkName, readonly Message[]>>
 export const linkName = memoizeTwo((from: ProcessName, to: ProcessName): LinkName => `${from}>${to}`)
 
 /** The two ends of a link. */
-export function ends(link: LinkName): { from: ProcessName; to: ProcessName } {
+export function splitLink(link: LinkName): { from: ProcessName; to: ProcessName } {
   const at = link.indexOf(">")
   return { from: link.slice(0, at), to: link.slice(at + 1) }
 }

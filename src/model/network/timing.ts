@@ -1,8 +1,8 @@
 import * as z from "zod"
 import { changed, type Model } from "../../engine/index.ts"
-import type { Networked } from "./faults.ts"
+import type { NetworkedState } from "./faults.ts"
 import { withLate } from "./late.ts"
-import { deliver, type Prompt, withDeliveries } from "./prompt.ts"
+import { deliver, type PromptAction, withDeliveries } from "./prompt.ts"
 
 /** The setting `late`. It has no default value, so that traces and saved searches without it stay the same. */
 export const lateConfig = z
@@ -15,7 +15,11 @@ export const lateConfig = z
   )
 
 /** Applies the settings `prompt` and `late` to a model in which every message takes a step of its own. */
-export function withTiming<S extends Networked>(model: Model<S>, prompt: readonly Prompt<S>[], late = 0): Model<S> {
+export function withTiming<S extends NetworkedState>(
+  model: Model<S>,
+  prompt: readonly PromptAction<S>[],
+  late = 0,
+): Model<S> {
   const started = { ...model, initial: changed(model.initial, (draft) => deliver<S>(draft, prompt)) }
   return late > 0 && prompt.length > 0 ? withLate(started, prompt, late) : withDeliveries(started, prompt)
 }
@@ -26,7 +30,7 @@ interface Timing {
 }
 
 /** Says which runs a verdict covers, if a scenario sets `late`. */
-export function notesOnTiming<S extends object>({ prompt, late = 0 }: Timing, model: Model<S>): readonly string[] {
+export function listTimingNotes<S extends object>({ prompt, late = 0 }: Timing, model: Model<S>): readonly string[] {
   if (late === 0) return []
   const channels = model.actions.find(({ name }) => name === "DelayChannel")?.choices.length
   if (channels === undefined) return [`late: ${late} changes nothing. Without \`prompt\`, every message can be late.`]

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
-import { isHierarchicalQuorum, type WeighedVoter } from "./hierarchical.ts"
+import { isHierarchicalQuorum, type WeightedVoter } from "./hierarchical.ts"
 import { isQuorum } from "./majority.ts"
 
 /** Up to nine voters in up to four groups, with weights up to three. */
@@ -16,7 +16,7 @@ const withSets = votersArbitrary.chain((voters) => {
   return fc.tuple(fc.constant(voters), fc.subarray(ids), fc.subarray(ids))
 })
 
-const alike = (ids: readonly number[], weight = 1): WeighedVoter<number>[] =>
+const alike = (ids: readonly number[], weight = 1): WeightedVoter<number>[] =>
   ids.map((id) => ({ id, group: 1, weight }))
 
 describe("laws", () => {
@@ -91,7 +91,7 @@ describe("three groups of three", () => {
 })
 
 test("groups without weight do not count, and without any weight there is no quorum", () => {
-  const one: WeighedVoter<number>[] = [
+  const one: WeightedVoter<number>[] = [
     ...alike([1, 2, 3]),
     { id: 4, group: 2, weight: 0 },
     { id: 5, group: 3, weight: 0 },

@@ -1,14 +1,14 @@
 /** A voter with its group and its weight there. */
-export interface WeighedVoter<Id> {
+export interface WeightedVoter<Id> {
   readonly id: Id
   readonly group: number
   readonly weight: number
 }
 
 /** How much of a whole is enough: more than half, or half of it, which is wrong. */
-export type Share = "majority" | "half"
+export type QuorumShare = "majority" | "half"
 
-const isEnough = (part: number, whole: number, share: Share): boolean =>
+const isEnough = (part: number, whole: number, share: QuorumShare): boolean =>
   whole > 0 && (share === "majority" ? 2 * part > whole : 2 * part >= whole)
 
 /**
@@ -21,8 +21,8 @@ const isEnough = (part: number, whole: number, share: Share): boolean =>
  */
 export function isHierarchicalQuorum<Id>(
   members: Iterable<Id>,
-  voters: readonly WeighedVoter<Id>[],
-  share: Share = "majority",
+  voters: readonly WeightedVoter<Id>[],
+  share: QuorumShare = "majority",
 ): boolean {
   const present = new Set(members)
   const groups = new Map<number, { whole: number; part: number }>()

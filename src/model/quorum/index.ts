@@ -1,2 +1,2 @@
-export { isHierarchicalQuorum, type Share, type WeighedVoter } from "./hierarchical.ts"
+export { isHierarchicalQuorum, type QuorumShare, type WeightedVoter } from "./hierarchical.ts"
 export { isQuorum, majority, overlap, tolerated } from "./majority.ts"

@@ -10,7 +10,7 @@ import { QuorateError } from "../../support/errors.ts"
  * majority(4) // 3
  */
 export function majority(voters: number): number {
-  return Math.floor(counted(voters) / 2) + 1
+  return Math.floor(checkVoterCount(voters) / 2) + 1
 }
 
 /** How many voters can fail while a majority remains: `tolerated(5)` is 2. */
@@ -32,10 +32,10 @@ export function isQuorum<Id>(members: Iterable<Id>, voters: readonly Id[]): bool
 
 /** The fewest voters that two quorums of this size share. Majorities share at least one. */
 export function overlap(voters: number, size = majority(voters)): number {
-  return Math.max(0, 2 * size - counted(voters))
+  return Math.max(0, 2 * size - checkVoterCount(voters))
 }
 
-function counted(voters: number): number {
+function checkVoterCount(voters: number): number {
   if (Number.isSafeInteger(voters) && voters >= 1) return voters
   throw new QuorateError("USAGE", `expected a whole number of voters, at least 1, found ${voters}`)
 }

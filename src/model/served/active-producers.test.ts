@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import type { Replica } from "../broker/replica/state.ts"
-import { activeProducers } from "./active-producers.ts"
+import { readActiveProducers } from "./active-producers.ts"
 
 const after = (...contents: object[]) =>
-  activeProducers({ log: contents.map((content) => ({ content })) } as unknown as Replica).get("7")
+  readActiveProducers({ log: contents.map((content) => ({ content })) } as unknown as Replica).get("7")
 const record = (sequence: number) => ({ kind: "record", transaction: 0, producerId: 7, producerEpoch: 0, sequence })
 const marker = (producerEpoch: number) => ({ kind: "marker", producerId: 7, producerEpoch, coordinatorEpoch: 3 })
 

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { sequenceModulus } from "../broker/decisions/producer-state.ts"
-import { firstKept } from "../broker/replica/sparse-log.ts"
+import { findFirstKept } from "../broker/replica/sparse-log.ts"
 import type { DeletedBatch, Replica } from "../broker/replica/state.ts"
 import { type Content, isWritten, type Marker } from "../transactions/entries.ts"
 
@@ -29,7 +29,10 @@ const unknown: ActiveProducer = {
 }
 
 /** All producers of a log by their ids, in one pass (UnifiedLog.activeProducers). */
-export function activeProducers({ log, deletedBatches = [] }: Replica): ReadonlyMap<string, Readonly<ActiveProducer>> {
+export function readActiveProducers({
+  log,
+  deletedBatches = [],
+}: Replica): ReadonlyMap<string, Readonly<ActiveProducer>> {
   const producers = new Map<string, ActiveProducer>()
   /** Takes a record, or a marker, which has no sequence number. */
   function note(
@@ -67,7 +70,7 @@ export function activeProducers({ log, deletedBatches = [] }: Replica): Readonly
 export function forgetProducers(replica: Draft<Replica>, ids: readonly string[]): void {
   const { log, deletedBatches } = replica
   const unmarked = new Set(ids)
-  const first = firstKept(log)
+  const first = findFirstKept(log)
   if (deletedBatches) replica.deletedBatches = deletedBatches.filter(({ id }) => !unmarked.has(id))
   for (let at = log.length - 1; at >= first && unmarked.size > 0; at -= 1) {
     const entry = log[at]

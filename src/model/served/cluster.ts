@@ -12,15 +12,15 @@ import type { CleanerRules } from "../compaction/behaviour.ts"
 import type { CoordinatorRules } from "../groups/coordinator/behaviour.ts"
 import { kraftActions } from "../kraft/actions/index.ts"
 import type { KraftClusterConfig } from "../kraft/config.ts"
-import { type Kraft, kraftFrom } from "../kraft/kraft.ts"
-import { metadataDelta } from "../kraft/metadata-delta.ts"
+import { createKraft, type Kraft } from "../kraft/kraft.ts"
+import { diffMetadata } from "../kraft/metadata-delta.ts"
 import { metadataInLog } from "../kraft/metadata-in-log.ts"
 import { newestVersion } from "../kraft/metadata-log.ts"
 import { coldStart } from "../kraft/model.ts"
 import type { VoterId } from "../kraft/quorum/voters.ts"
-import type { KraftCluster, Metadata } from "../kraft/state.ts"
-import { words } from "../schedule.ts"
-import { computed } from "../tables.ts"
+import type { KraftCluster, MetadataImage } from "../kraft/state.ts"
+import { splitWords } from "../schedule.ts"
+import { newComputedTable } from "../tables.ts"
 import type { Rules } from "../transactions/config.ts"
 import { coordinatorActions } from "../transactions/coordinator/actions.ts"
 import type { Content } from "../transactions/entries.ts"
@@ -38,41 +38,45 @@ import { upTo } from "../up-to.ts"
  * nobody knows its topics, producers and requests in advance. Their lists follow the state, and the driver names the choices.
  */
 
-export interface OpenRules {
+export interface ServedRules {
   readonly cluster: KraftClusterConfig
   readonly transactions: Rules
   readonly group: CoordinatorRules
   readonly cleaner: CleanerRules
 }
 
-export function openRules(cluster: KraftClusterConfig, group: CoordinatorRules, cleaner: CleanerRules): OpenRules {
+export function createServedRules(
+  cluster: KraftClusterConfig,
+  group: CoordinatorRules,
+  cleaner: CleanerRules,
+): ServedRules {
   invariant(cluster.transactions, "an open cluster without transactions")
   return { cluster, transactions: cluster.transactions, group, cleaner }
 }
 
-export type OpenState = KraftCluster & Transactional
+export type ServedState = KraftCluster & Transactional
 
 /** A replica that steps change in place. */
-export type OpenReplica = Draft<Replica>
+export type ServedReplica = Draft<Replica>
 
-type FetchChannels = Draft<OpenState>["fetchChannels"]
+type FetchChannels = Draft<ServedState>["fetchChannels"]
 
-export type Sizes = Readonly<Record<"brokers" | "controllers", number>>
+export type ClusterSizes = Readonly<Record<"brokers" | "controllers", number>>
 
-export interface OpenCluster {
+export interface ServedModel {
   readonly voters: readonly VoterId[]
   readonly kraft: Kraft
   readonly transactions: Transactions
-  readonly actions: ReadonlyMap<string, Action<OpenState>>
+  readonly actions: ReadonlyMap<string, Action<ServedState>>
   /** Plain data, which the effects change in place. A draft would copy a whole log for each batch. */
-  readonly state: Draft<OpenState>
+  readonly state: Draft<ServedState>
   /**
    * The fetch channels of each partition. Messages about different partitions can overtake each other, so the steps of one partition
    * can run with only its own messages in the state, and need not search those of all others.
    */
   readonly fetches: ReadonlyMap<PartitionName, FetchChannels>
   /** Makes room for the partitions of a decision, and uses up its topic ids, before the controller appends it. */
-  admit(decision: Metadata): void
+  admit(decision: MetadataImage): void
   /** Forgets a deleted partition, once no broker has a replica of it. */
   release(partition: PartitionName): void
 }
@@ -85,26 +89,26 @@ interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
 /** All plain producers share this client's channels. */
 export const outsideClient = clientProcess(1)
 
-const unlimited = words(
+const unlimited = splitWords(
   "brokerCrashes controllerCrashes controlledShutdowns lostDisks sessionExpiries slowFollowers transactionTimeouts",
 )
 
 /** Any name can be a topic. Brokers take the real values from the metadata. */
-const topicConfigs = computed<TopicConfig>(
+const topicConfigs = newComputedTable<TopicConfig>(
   () => [],
   () => ({ partitions: 1, replicationFactor: 1, minInsyncReplicas: 1, exists: false }),
 )
 
-export const emptyHistory = (): Draft<OpenState["history"]> =>
+export const emptyHistory = (): Draft<ServedState["history"]> =>
   JSON.parse(JSON.stringify({ ...noKafkaHistory, ...noTransactionHistory }))
 
 /** Brokers and controllers that have just been started, without any topic. `booted` is the JSON of an equal cluster's first state at rest. */
-export function openCluster(
-  rules: OpenRules,
-  { brokers, controllers }: Sizes,
+export function createServedModel(
+  rules: ServedRules,
+  { brokers, controllers }: ClusterSizes,
   hooks: Hooks,
   booted?: string,
-): OpenCluster {
+): ServedModel {
   const voters = upTo(controllers)
   const config: KraftClusterConfig = {
     ...rules.cluster,
@@ -112,12 +116,12 @@ export function openCluster(
     kafka: { ...rules.cluster.kafka, brokers, topics: {} },
     transactions: undefined,
   }
-  const fixed = kraftFrom(config)
+  const fixed = createKraft(config)
   const partitions: PartitionName[] = []
   const fetches = new Map<PartitionName, FetchChannels>()
   const kafka: Kafka = { ...fixed.kafka, partitions, topicConfigs, isServed: true }
   const kraft = { ...fixed, kafka }
-  const state: Draft<OpenState> = {
+  const state: Draft<ServedState> = {
     // Steps change the state in place, so no object may be shared. The round trip through JSON copies each one.
     ...JSON.parse(booted ?? JSON.stringify(coldStart(config, kafka, voters))),
     producers: {},
@@ -130,8 +134,8 @@ export function openCluster(
     budgets: Object.fromEntries(unlimited.map((name) => [name, Number.POSITIVE_INFINITY])),
     history: emptyHistory(),
   }
-  const transactions = openTransactions(kafka, rules.transactions, state, hooks)
-  const actions = openActions(kraft, voters, transactions)
+  const transactions = createServedTransactions(kafka, rules.transactions, state, hooks)
+  const actions = servedActions(kraft, voters, transactions)
   const replicasOf = (partition: PartitionName): readonly ReplicaName[] =>
     kafka.brokers.map((broker) => replicaName(broker, partition))
   return {
@@ -142,7 +146,7 @@ export function openCluster(
     actions: new Map(actions.map((one) => [one.name, one])),
     fetches,
     admit(decision) {
-      const delta = metadataDelta(newestVersion(state).metadata, decision)
+      const delta = diffMetadata(newestVersion(state).metadata, decision)
       for (const topic of delta.topics)
         state.counters.topicIds = Math.max(state.counters.topicIds, decision.topics[topic]?.topicId ?? 0)
       for (const partition of delta.partitions.filter((one) => !fetches.has(one))) {
@@ -161,31 +165,31 @@ export function openCluster(
 }
 
 /** The actions of a served cluster. Their lists of choices miss later topics and requests, so the driver passes its own. */
-export const openActions = (
+export const servedActions = (
   kraft: Kraft,
   voters: readonly VoterId[],
   transactions: Transactions,
-): Action<OpenState>[] =>
+): Action<ServedState>[] =>
   [
     ...kraftActions(kraft, {}, voters),
     ...coordinatorActions(transactions),
     ...partitionActions(transactions),
     ...deletedTopicActions(transactions, kraft.kafka, exists),
-  ] as Action<OpenState>[]
+  ] as Action<ServedState>[]
 
 /** A transaction knows its partitions by name, so it also reaches a later topic of that name. */
 const exists = (_partition: PartitionName, found: unknown): boolean => found != null
 
-function openTransactions(
+function createServedTransactions(
   kafka: Kafka,
   rules: Rules,
-  state: OpenState,
+  state: ServedState,
   { checkOffsets, appending }: Hooks,
 ): Transactions {
   const logs: Logs = {
     ...replicaLogs(kafka, metadataInLog, exists),
     isPlain: true,
-    append(draft: Draft<OpenState>, broker, partition, batch) {
+    append(draft: Draft<ServedState>, broker, partition, batch) {
       const value = appending(partition, batch[0] as Content)
       return appendContent(
         kafka,

@@ -1,30 +1,30 @@
 import type { Draft } from "immer"
 import { isProducerState } from "../broker/decisions/producer-state.ts"
 import { gapEntry } from "../broker/replica/gaps.ts"
-import type { Entry, Replica } from "../broker/replica/state.ts"
-import type { AbortedRange, Batch } from "../compaction/batch.ts"
+import type { Replica, ReplicaLogEntry } from "../broker/replica/state.ts"
+import type { AbortedRange, KeyedBatch } from "../compaction/batch.ts"
 import type { CleanerRules } from "../compaction/behaviour.ts"
 import { cleanableEnd } from "../compaction/cleaner.ts"
 import type { ProducerSnapshot } from "../compaction/producers.ts"
-import { activeProducers } from "./active-producers.ts"
+import { readActiveProducers } from "./active-producers.ts"
 import { stableEndOf, transactionIndexOf } from "./transaction-index.ts"
 
 /* Connects the cleaner of the model `compaction` to a replica of a served cluster. */
 
-export interface NumberedBatch extends Batch {
+export interface CleanableBatch extends KeyedBatch {
   /** The number under which the server stores its bytes. */
   readonly value: number
 }
 
 /** What a pass has left below `end`. */
-export interface Cleaning {
+export interface CleaningResult {
   readonly end: number
-  readonly batches: readonly NumberedBatch[]
+  readonly batches: readonly CleanableBatch[]
   readonly aborted: readonly AbortedRange[]
 }
 
 /** The cleaner leaves the segment of this offset alone. */
-export function cleanableEndOf(rules: CleanerRules, replica: Replica): number {
+export function findCleanableEnd(rules: CleanerRules, replica: Replica): number {
   const { log, highWatermark } = replica
   let firstUnstable = stableEndOf(replica)
   while (firstUnstable >= highWatermark && firstUnstable < log.length && !log[firstUnstable]?.content)
@@ -33,9 +33,9 @@ export function cleanableEndOf(rules: CleanerRules, replica: Replica): number {
 }
 
 /** The producer state and the transaction index, as the cleaner reads them. */
-export const snapshotOf = (replica: Replica): ProducerSnapshot => ({
+export const snapshotProducers = (replica: Replica): ProducerSnapshot => ({
   producers: Object.fromEntries(
-    [...activeProducers(replica)].map(([id, { producerEpoch: epoch, lastData, currentTxnStartOffset: start }]) => [
+    [...readActiveProducers(replica)].map(([id, { producerEpoch: epoch, lastData, currentTxnStartOffset: start }]) => [
       id,
       { epoch, lastData, openFrom: start < 0 ? null : start },
     ]),
@@ -46,14 +46,14 @@ export const snapshotOf = (replica: Replica): ProducerSnapshot => ({
 })
 
 /** Swaps the result of a pass into the log (LocalLog.replaceSegments). The producer state outlasts its batches, in their placeholders. */
-export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }: Cleaning): void {
+export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }: CleaningResult): void {
   const { log, logStart } = replica
   const index = transactionIndexOf(replica)
   const byLast = new Map(batches.map((batch) => [batch.last, batch]))
   const counts = new Map<string, number>()
   let gap = gapEntry(-1)
   for (let last = end - 1; last >= logStart; ) {
-    const entry = log[last] as Entry
+    const entry = log[last] as ReplicaLogEntry
     const first = Math.max(logStart, last - (entry.offsetDelta ?? 0))
     const kept = byLast.get(last)
     const isRemembered = isProducerState(counts, entry)
@@ -67,7 +67,11 @@ export function applyCleaning(replica: Draft<Replica>, { end, batches, aborted }
   index.keepOnly(new Set(aborted.map(({ last }) => last)), log)
 }
 
-function renumber(log: (Entry | null)[], first: number, { last, value, marker, records }: NumberedBatch): void {
+function renumber(
+  log: (ReplicaLogEntry | null)[],
+  first: number,
+  { last, value, marker, records }: CleanableBatch,
+): void {
   const change = marker && records.length === 0 ? { value, hasLostMarker: true } : { value }
-  for (let at = first; at <= last; at += 1) log[at] = { ...(log[at] as Entry), ...change }
+  for (let at = first; at <= last; at += 1) log[at] = { ...(log[at] as ReplicaLogEntry), ...change }
 }

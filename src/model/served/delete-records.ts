@@ -1,7 +1,7 @@
 import type { Replica } from "../broker/replica/state.ts"
 
 /** The offset below which a broker agrees to delete records. −1 asks for the high watermark (Partition.deleteRecordsOnLeader). */
-export function deletionEnd(
+export function findDeletionEnd(
   replica: Replica | null,
   cleanupPolicy: string,
   asked: number,

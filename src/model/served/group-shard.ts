@@ -17,10 +17,10 @@ import { offsetsLog } from "../transactions/entries.ts"
 import { storedIn } from "../transactions/group/offset-store.ts"
 import type { LeaderLog } from "../transactions/logs.ts"
 import type { TransactionError } from "../transactions/requests.ts"
-import type { OpenCluster } from "./cluster.ts"
+import type { ServedModel } from "./cluster.ts"
 
 /** What a client commits for one partition. */
-export interface Commit {
+export interface ServedOffsetCommit {
   readonly offset: bigint
   readonly leaderEpoch: number
   readonly metadata: string
@@ -29,26 +29,26 @@ export interface Commit {
 }
 
 /** The rules, and where a coordinator's responses go. */
-export interface ShardContext extends Pick<GroupContext, "rules" | "codec"> {
+export interface GroupShardContext extends Pick<GroupContext, "rules" | "codec"> {
   partitions(): readonly PartitionName[]
-  send(answer: GroupAnswer<Commit>): void
+  send(response: GroupAnswer<ServedOffsetCommit>): void
   appended(): void
 }
 
 /** Connects the coordinator runtime to a broker of a served cluster, while it leads `__consumer_offsets` in one epoch. */
 export class GroupShard {
-  readonly groups = new Map<string, GroupEntry<Commit>>()
+  readonly groups = new Map<string, GroupEntry<ServedOffsetCommit>>()
   readonly leaderEpoch: number
-  readonly #open: OpenCluster
+  readonly #cluster: ServedModel
   readonly #log: LeaderLog
-  readonly #shard: Shard<Commit>
+  readonly #shard: Shard<ServedOffsetCommit>
   /** The end of the entries that memory reflects. */
   #end: number
 
-  constructor(open: OpenCluster, broker: BrokerId, log: LeaderLog, context: ShardContext) {
-    const { state, kraft, transactions } = open
+  constructor(cluster: ServedModel, broker: BrokerId, log: LeaderLog, context: GroupShardContext) {
+    const { state, kraft, transactions } = cluster
     const { rules, codec, partitions, send, appended } = context
-    this.#open = open
+    this.#cluster = cluster
     this.#log = log
     this.#end = state.replicas[replicaName(broker, offsetsLog)]?.logStart ?? 0
     this.leaderEpoch = log.leaderEpoch
@@ -72,8 +72,12 @@ export class GroupShard {
   }
 
   /** Handles a request or a timeout. Returns null if the log refuses its records. */
-  execute(groupId: string, input: GroupInput<Commit>, more: Partial<GroupContext> = {}): GroupDecision<Commit> | null {
-    const isUnstableRead = input.kind === "OffsetFetch" && this.#open.transactions.rules.pendingOffsets === "ignored"
+  execute(
+    groupId: string,
+    input: GroupInput<ServedOffsetCommit>,
+    more: Partial<GroupContext> = {},
+  ): GroupDecision<ServedOffsetCommit> | null {
+    const isUnstableRead = input.kind === "OffsetFetch" && this.#cluster.transactions.rules.pendingOffsets === "ignored"
     return runOperation(this.#shard, groupId, isUnstableRead ? { ...input, requireStable: false } : input, more)
   }
 
@@ -84,7 +88,7 @@ export class GroupShard {
     while (hasCompleted) hasCompleted = completeOperation(this.#shard)
   }
 
-  check(pending: PendingCommit<Commit>): TransactionError | null {
+  check(pending: PendingCommit<ServedOffsetCommit>): TransactionError | null {
     return checkPendingCommit(this.#shard, pending)
   }
 
@@ -100,9 +104,9 @@ export class GroupShard {
   }
 
   /** Reads what earlier coordinators and transactions have appended. */
-  #replay(): ReadonlyMap<string, GroupEntry<Commit>> {
+  #replay(): ReadonlyMap<string, GroupEntry<ServedOffsetCommit>> {
     for (const { entries } = this.#log; this.#end < entries.length; this.#end += 1)
-      replayInto(this.groups, entries[this.#end]?.content as OffsetsLogContent<Commit>)
+      replayInto(this.groups, entries[this.#end]?.content as OffsetsLogContent<ServedOffsetCommit>)
     return this.groups
   }
 }

@@ -3,11 +3,11 @@ import { epochsFrom } from "../broker/decisions/leader-epochs.ts"
 import { isProducerState } from "../broker/decisions/producer-state.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { replicaName } from "../broker/names.ts"
-import { firstKept, logFrom } from "../broker/replica/sparse-log.ts"
-import type { Entry, Replica } from "../broker/replica/state.ts"
+import { findFirstKept, newSparseLog } from "../broker/replica/sparse-log.ts"
+import type { Replica, ReplicaLogEntry } from "../broker/replica/state.ts"
 import { compactOffsetsLog } from "../groups/coordinator/compaction.ts"
 import { offsetsLog, type StateRecord, transactionLog } from "../transactions/entries.ts"
-import type { OpenCluster } from "./cluster.ts"
+import type { ServedModel } from "./cluster.ts"
 
 /*
  * Frees the memory of a log's prefix, and moves the entries that still matter to the end of that prefix. All later offsets stay. The
@@ -43,11 +43,11 @@ const dirtyMin = 256
 function isWorthCleaning({ log }: Replica, end: number): boolean {
   if (end < dirtyMin) return false
   const dirty = end - (cleanedEnds.get(log) ?? 0)
-  return dirty >= dirtyMin && 2 * dirty >= log.length - firstKept(log)
+  return dirty >= dirtyMin && 2 * dirty >= log.length - findFirstKept(log)
 }
 
 /** Call it when the partition is at rest, and its coordinator has read the log. */
-export function cleanLogs({ state, kraft }: OpenCluster, partition: PartitionName): void {
+export function cleanLogs({ state, kraft }: ServedModel, partition: PartitionName): void {
   const compaction = compactions.get(partition)
   for (const broker of kraft.kafka.brokers) {
     const replica = state.replicas[replicaName(broker, partition)]
@@ -61,9 +61,9 @@ export function cleanLogs({ state, kraft }: OpenCluster, partition: PartitionNam
   }
 }
 
-function replacePrefix(replica: Draft<Replica>, end: number, kept: readonly (Entry | null)[]): void {
+function replacePrefix(replica: Draft<Replica>, end: number, kept: readonly (ReplicaLogEntry | null)[]): void {
   const directory = directoryOf(replica)
-  replica.log = logFrom(end - kept.length, kept.concat(replica.log.slice(end)))
+  replica.log = newSparseLog(end - kept.length, kept.concat(replica.log.slice(end)))
   directories.set(replica.log, directory)
   cleanedEnds.set(replica.log, end)
 }
@@ -76,7 +76,7 @@ function compact(leader: Draft<Replica>, compaction: Compaction): void {
   cleanedEnds.set(log, end)
   if (start <= logStart) return
   const kept = live.map((one, at) => ({
-    epoch: (log[start + at] as Entry).epoch,
+    epoch: (log[start + at] as ReplicaLogEntry).epoch,
     value: 0,
     content: Object.freeze(one),
   }))
@@ -90,7 +90,7 @@ function cleanAlike(follower: Draft<Replica>, { log, logStart, epochs, leaderEpo
   if (follower.leaderEpoch !== leaderEpoch || follower.log.length !== log.length) return
   if (follower.highWatermark !== highWatermark) return
   if (follower.logStart === logStart && (logStart === 0 || follower.log[logStart] === log[logStart])) return
-  follower.log = logFrom(logStart, log.slice(logStart))
+  follower.log = newSparseLog(logStart, log.slice(logStart))
   follower.logStart = logStart
   follower.epochs = epochs.filter(({ startOffset }) => startOffset < log.length)
 }
@@ -101,7 +101,7 @@ function forgetDeleted(replica: Draft<Replica>): void {
   // Records can be deleted up to the middle of a batch.
   const end = logStart === 0 ? 0 : logStart - (log[logStart]?.offsetDelta ?? 0)
   if (!isWorthCleaning(replica, end)) return
-  const batches: (Entry | null)[][] = []
+  const batches: (ReplicaLogEntry | null)[][] = []
   const counts = new Map<string, number>()
   for (let last = end - 1; log[last] !== undefined; last -= 1 + (log[last]?.offsetDelta ?? 0)) {
     const entry = log[last]

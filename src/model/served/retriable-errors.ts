@@ -13,7 +13,7 @@ import {
   type WriteTxnMarkers,
 } from "../transactions/requests.ts"
 import type { Call } from "../transactions/state.ts"
-import type { OpenCluster } from "./cluster.ts"
+import type { ServedModel } from "./cluster.ts"
 
 /*
  * In a search, a request that would only be sent again is no step. A client outside needs the error that makes it do so. These
@@ -21,40 +21,40 @@ import type { OpenCluster } from "./cluster.ts"
  */
 
 /** The response of a broker that cannot begin to work on a request. */
-export function refusalOnArrival(
-  open: OpenCluster,
+export function rejectOnArrival(
+  cluster: ServedModel,
   broker: BrokerId,
   request: CoordinatorRequest | Produce | WriteTxnMarkers,
 ): OutsideAnswer {
   const error =
     request.kind === "Produce" || request.kind === "WriteTxnMarkers"
-      ? obstacleToWrite(open.transactions.logs, open.state, broker, request.partition)
-      : obstacleAtCoordinator(open, broker, request)
+      ? obstacleToWrite(cluster.transactions.logs, cluster.state, broker, request.partition)
+      : findCoordinatorError(cluster, broker, request)
   invariant(error !== null, `nothing keeps broker ${broker} from handling ${request.kind}`)
   return { error }
 }
 
 /** The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas. */
-export function refusalAtRest(open: OpenCluster, { request, atLeader, atCoordinator }: Call): OutsideAnswer | null {
+export function rejectAtRest(cluster: ServedModel, { request, atLeader, atCoordinator }: Call): OutsideAnswer | null {
   if (atCoordinator !== null) return null
   invariant(
     (request.kind === "Produce" || request.kind === "WriteTxnMarkers") && atLeader !== null,
     `no broker works on ${request.kind}`,
   )
-  const { logs } = open.transactions
-  const { state } = open
+  const { logs } = cluster.transactions
+  const { state } = cluster
   const { broker } = atLeader
   switch (atLeader.stage) {
     case "received": {
       const canVerify = (other: BrokerId): boolean =>
         request.kind === "Produce" &&
         logs.connects(state, broker, other) &&
-        obstacleAtCoordinator(open, other, request) === null
+        findCoordinatorError(cluster, other, request) === null
       invariant(!logs.brokers.some(canVerify), "nothing keeps a coordinator from verifying a record")
       return verificationDelayed
     }
     case "verified":
-      return refusalOnArrival(open, broker, request)
+      return rejectOnArrival(cluster, broker, request)
     case "appended":
       if (Number(logs.leader(state, broker, request.partition)?.highWatermark) <= atLeader.offset) return null
       invariant(
@@ -65,8 +65,8 @@ export function refusalAtRest(open: OpenCluster, { request, atLeader, atCoordina
   }
 }
 
-function obstacleAtCoordinator(
-  { transactions, state }: OpenCluster,
+function findCoordinatorError(
+  { transactions, state }: ServedModel,
   broker: BrokerId,
   request: CoordinatorRequest | Produce,
 ): RetriableError | null {

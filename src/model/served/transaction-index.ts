@@ -1,6 +1,6 @@
 import type { Kafka } from "../broker/config.ts"
 import { isGap } from "../broker/replica/gaps.ts"
-import { firstKept } from "../broker/replica/sparse-log.ts"
+import { findFirstKept } from "../broker/replica/sparse-log.ts"
 import type { Replica } from "../broker/replica/state.ts"
 import { type Entries, isWritten } from "../transactions/entries.ts"
 
@@ -27,7 +27,7 @@ export class TransactionIndex {
       this.#aborted.length = 0
       this.#end = 0
     }
-    if (this.#end === 0) this.#end = Math.min(firstKept(entries), highWatermark)
+    if (this.#end === 0) this.#end = Math.min(findFirstKept(entries), highWatermark)
     while (this.#end < highWatermark) {
       const offset = this.#end
       const content = entries[offset]?.content
@@ -79,7 +79,7 @@ export const stableEndOf = (replica: Replica): number =>
   Math.max(replica.logStart, transactionIndexOf(replica).lastStableOffset)
 
 /** The brokers as a consumer with `read_committed` sees them. Its own client drops the aborted records. */
-export const readingCommitted = (kafka: Kafka): Kafka => ({
+export const withReadCommitted = (kafka: Kafka): Kafka => ({
   ...kafka,
   transactions: { internalTopics: {}, fetchEnd: stableEndOf, isDropped: () => false },
 })

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { BrokerId } from "../broker/ids.ts"
-import { affords } from "../budgets.ts"
+import { hasBudget } from "../budgets.ts"
 import { type Request, type RetriableError, verificationDelayed } from "./requests.ts"
 import type { Call, CallName, Transactional, View } from "./state.ts"
 import { isLateCall, isOutsideCall, type Transactions } from "./transactions.ts"
@@ -50,7 +50,7 @@ export function move(draft: Draft<Transactional>, name: CallName, place: Partial
 /** A record that has left its producer once may be in a log, so the producer can no longer reject it. */
 export function noteSent(draft: Draft<Transactional>, name: CallName): void {
   const request = draft.calls[name]?.request
-  if (request && "producer" in request && affords(draft, "failedSends")) move(draft, name, { wasSent: true })
+  if (request && "producer" in request && hasBudget(draft, "failedSends")) move(draft, name, { wasSent: true })
 }
 
 /** After a retriable error, the sender sends its request again, if it still waits for the response. */

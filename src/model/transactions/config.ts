@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { count } from "../broker/topics-config.ts"
+import { countSchema } from "../broker/topics-config.ts"
 import { choice } from "../choice.ts"
 import { coordinatorChoices } from "./behaviour/coordinator.ts"
 import { corrections } from "./behaviour/corrections.ts"
@@ -35,7 +35,7 @@ export const transactionsSection = z.strictObject({
     .describe(
       "The transactional producers, numbered from 1. The first one of each id runs from the start. The others are its successors: `budgets.producerStarts` starts them in their order, while the earlier ones may still run.",
     ),
-  recordsPerTransaction: count(
+  recordsPerTransaction: countSchema(
     1,
     3,
     2,
@@ -45,7 +45,7 @@ export const transactionsSection = z.strictObject({
     { read_committed: "setting", read_uncommitted: "setting" },
     "What consumers read (isolation.level). `read_committed`: the records of committed transactions, up to the last stable offset. `read_uncommitted`, Kafka's default: all records up to the high watermark.",
   ),
-  maxEpoch: count(
+  maxEpoch: countSchema(
     2,
     producerEpochMax,
     producerEpochMax,

@@ -1,8 +1,8 @@
 import * as z from "zod"
-import { inFlight, processesOf, sharedBudgets, start } from "../broker/cluster-config.ts"
-import { mistakesInTopics, shutdownOrder } from "../broker/index.ts"
-import { most, optionalBudget } from "../budgets.ts"
-import { mistakesInSites, sitesConfig } from "../network/sites.ts"
+import { inFlight, listProcessNames, sharedBudgets, start } from "../broker/cluster-config.ts"
+import { findTopicErrors, shutdownOrder } from "../broker/index.ts"
+import { budgetSchema, optionalBudget } from "../budgets.ts"
+import { findSiteErrors, sitesConfig } from "../network/sites.ts"
 import { lateConfig } from "../network/timing.ts"
 import {
   aboutPrompt,
@@ -17,34 +17,37 @@ import { kafkaConfig } from "./kafka.ts"
 
 /** The shared budgets, and those of ZooKeeper and of the controller that it elects. */
 const clusterBudgets = sharedBudgets.extend({
-  serverCrashes: most(1, "A ZooKeeper server crashes"),
-  serverDiskLosses: most(0, "A ZooKeeper server restarts with an empty disk"),
-  serverTailLosses: most(0, "A ZooKeeper server restarts without its last transaction. Only with `flush: afterAck`."),
-  timeouts: most(0, "A ZooKeeper server leaves a leader that is only slow. Not with `grain: atomic`."),
-  authenticationFailures: most(
+  serverCrashes: budgetSchema(1, "A ZooKeeper server crashes"),
+  serverDiskLosses: budgetSchema(0, "A ZooKeeper server restarts with an empty disk"),
+  serverTailLosses: budgetSchema(
+    0,
+    "A ZooKeeper server restarts without its last transaction. Only with `flush: afterAck`.",
+  ),
+  timeouts: budgetSchema(0, "A ZooKeeper server leaves a leader that is only slow. Not with `grain: atomic`."),
+  authenticationFailures: budgetSchema(
     0,
     "ZooKeeper rejects the authentication of a running broker, which abandons its session. ZooKeeper keeps the session until it expires",
   ),
-  failedLogCreations: most(
+  failedLogCreations: budgetSchema(
     0,
     "A broker whose session has expired cannot read the settings for the new log of a follower",
   ),
-  failedRenewals: most(0, "The session of a running broker expires, and the broker fails to open a new one"),
-  failedResignations: most(
+  failedRenewals: budgetSchema(0, "The session of a running broker expires, and the broker fails to open a new one"),
+  failedResignations: budgetSchema(
     0,
     "The session of the controller expires while it sends requests, and it fails to close a connection. Only with `kafka.interruptedResignation: barsBroker`",
   ),
-  failedEvents: most(
+  failedEvents: budgetSchema(
     0,
     "An unexpected error interrupts a controller event, and the controller continues with the next event",
   ),
-  interruptedLoads: most(0, "A broker crashes while it loads its logs after a controlled shutdown"),
-  controllerMoves: most(1, "An operator deletes /controller, so that another controller is elected"),
-  secondBrokers: most(
+  interruptedLoads: budgetSchema(0, "A broker crashes while it loads its logs after a controlled shutdown"),
+  controllerMoves: budgetSchema(1, "An operator deletes /controller, so that another controller is elected"),
+  secondBrokers: budgetSchema(
     0,
     "A second process starts with the id of a broker. It gets the id if the session of the first process has expired. The first process keeps serving its clients",
   ),
-  stopReplicasResent: most(
+  stopReplicasResent: budgetSchema(
     0,
     "A StopReplica request of a reassignment is sent twice, and the first copy is handled late",
   ),
@@ -106,12 +109,12 @@ export const clusterConfig = z
   .superRefine((config, context) => {
     const { kafka, zookeeper, sites } = config
     const servers = upTo(zookeeper.servers + zookeeper.observers).map(serverProcess)
-    for (const mistake of mistakesInSites(sites, [...servers, ...processesOf(kafka)]))
-      context.addIssue({ code: "custom", ...mistake })
+    for (const issue of findSiteErrors(sites, [...servers, ...listProcessNames(kafka)]))
+      context.addIssue({ code: "custom", ...issue })
     checkGroups(zookeeper, zookeeper.servers, context)
-    for (const { path, message } of mistakesInTopics(kafka))
+    for (const { path, message } of findTopicErrors(kafka))
       context.addIssue({ code: "custom", path: ["kafka", "topics", ...path], message })
-    for (const mistake of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...mistake })
+    for (const issue of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...issue })
   })
   .overwrite(withTransactionBudgets)
 

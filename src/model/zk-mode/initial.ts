@@ -1,4 +1,4 @@
-import { type ColdDataPlane, coldDataPlane, dataPlaneComponents, initialTopics } from "../broker/initial.ts"
+import { type ColdDataPlane, dataPlaneComponents, initialTopics, newColdDataPlane } from "../broker/initial.ts"
 import { brokerProcess } from "../broker/names.ts"
 import { emptyChannels } from "../network/channels.ts"
 import { allLinks, linkName } from "../network/state.ts"
@@ -32,11 +32,11 @@ export function kafkaNodes(kafka: ZkKafka): Planted[] {
 }
 
 /** The state in which every process has just been started. */
-export function coldKafka(kafka: ZkKafka): KafkaPart {
+export function newColdKafka(kafka: ZkKafka): KafkaPart {
   const processes = kafka.brokers.map(brokerProcess)
   const toAll = [...allLinks(processes), ...processes.map((process) => linkName(process, process))]
   return {
-    ...coldDataPlane(kafka),
+    ...newColdDataPlane(kafka),
     controllers: Object.fromEntries(kafka.brokers.map((broker) => [broker, null])),
     controlChannels: emptyChannels(toAll),
     lateRequests: Object.fromEntries(kafka.brokers.map((broker) => [broker, []])),

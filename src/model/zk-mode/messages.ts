@@ -1,5 +1,5 @@
 import type { PartitionState } from "../broker/messages.ts"
-import type { BrokerId, PartitionMetadata, PartitionName, TopicName } from "../broker/state.ts"
+import type { BrokerId, CachedPartition, PartitionName, TopicName } from "../broker/state.ts"
 
 /** The leader epoch in a StopReplica request for a topic that is being deleted. It overrides any other leader epoch. */
 export const epochDuringDelete = -2
@@ -36,7 +36,7 @@ export type ControlMessage =
       readonly controller: BrokerId
       readonly brokers: readonly BrokerId[]
       /** Null if the partition is gone. */
-      readonly partitions: Readonly<Record<PartitionName, PartitionMetadata | null>>
+      readonly partitions: Readonly<Record<PartitionName, CachedPartition | null>>
       /** The ids of all topics. No release sends them (`missedDeletion`). */
       readonly topicIds?: readonly number[]
     })

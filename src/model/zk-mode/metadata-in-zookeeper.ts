@@ -1,14 +1,14 @@
 import { targetReplicas } from "../broker/decisions/reassignment.ts"
 import type { BrokerId, TopicName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"
-import type { Stored, StoredMetadata, StoredMetadataOfTopic } from "../broker/stored-metadata.ts"
+import type { CommittedPartition, StoredMetadata, StoredMetadataOfTopic } from "../broker/stored-metadata.ts"
 import { authoritativeTree, children, type Tree, type ZooKeeperState } from "../zookeeper/index.ts"
 import { assignmentIn } from "./controller/assignments.ts"
 import type { StoredPartition, StoredTopic } from "./controller/state.ts"
 import { paths } from "./paths.ts"
 
 /** A partition with what only ZooKeeper's node of it says. */
-type InZooKeeper = Stored & StoredPartition
+type InZooKeeper = CommittedPartition & StoredPartition
 
 interface MetadataInZooKeeper extends StoredMetadata {
   readonly partitions: readonly InZooKeeper[]

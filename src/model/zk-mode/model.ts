@@ -5,16 +5,16 @@ import {
   type BrokerId,
   brokerProcess,
   clientProcess,
-  kafkaFrom,
+  computeStartState,
+  createKafka,
   noKafkaHistory,
   noReplacedProcesses,
-  startState,
   withShutdownOrder,
 } from "../broker/index.ts"
-import { listed } from "../budgets.ts"
+import { toBudgets } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
-import { allLinks, ends } from "../network/state.ts"
+import { allLinks, splitLink } from "../network/state.ts"
 import { withTiming } from "../network/timing.ts"
 import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
@@ -39,11 +39,11 @@ import {
 import { startBroker } from "./actions/brokers/lifecycle.ts"
 import { kafkaActions } from "./actions/index.ts"
 import type { ClusterConfig } from "./config.ts"
-import { clusterStory } from "./descriptions/index.ts"
-import { coldKafka, kafkaComponents, kafkaNodes } from "./initial.ts"
+import { clusterTimeline } from "./descriptions/index.ts"
+import { kafkaComponents, kafkaNodes, newColdKafka } from "./initial.ts"
 import type { ZkKafka } from "./kafka.ts"
 import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
-import { promptOf } from "./prompt.ts"
+import { listPromptActions } from "./prompt.ts"
 import { isrInZooKeeper } from "./replica/change-isr.ts"
 import { kafkaSchedule } from "./schedule.ts"
 import type { ClusterState } from "./state.ts"
@@ -53,15 +53,15 @@ const noSymmetry =
 
 const components: Components<ClusterState> = { ...zooKeeperComponents, ...kafkaComponents }
 
-const kafkaOf = (config: ClusterConfig, replacedRules: Rules): ZkKafka =>
-  kafkaFrom(config.kafka, isrInZooKeeper, { transactions: transactionSupport(config), replacedRules })
+const createZkKafka = (config: ClusterConfig, replacedRules: Rules): ZkKafka =>
+  createKafka(config.kafka, isrInZooKeeper, { transactions: transactionSupport(config), replacedRules })
 
 /** Null unless the configuration has transactions. */
 export const clusterTransactions = (config: ClusterConfig, rules: Rules = {}): Transactions | null =>
   config.transactions === undefined
     ? null
     : replicatedTransactions<ClusterState>(
-        kafkaOf(config, rules),
+        createZkKafka(config, rules),
         config.transactions,
         config.budgets,
         metadataInZooKeeper,
@@ -70,19 +70,19 @@ export const clusterTransactions = (config: ClusterConfig, rules: Rules = {}): T
 
 /** The model `cluster`: brokers, their controller, clients, and the ZooKeeper ensemble. */
 export function cluster(config: ClusterConfig, rules: Rules = {}): Model<ClusterState> {
-  const kafka = kafkaOf(config, rules)
-  const actions = actionsOf(config, kafka)
+  const kafka = createZkKafka(config, rules)
+  const actions = createActions(config, kafka)
   const plain: Model<ClusterState> = {
     name: "cluster",
     components,
     initial: coldStart(config, kafka),
     actions,
     symmetry: { none: noSymmetry },
-    story: clusterStory,
+    story: clusterTimeline,
   }
   const cold = blameRules(withTransactions(plain, kafka, clusterTransactions(config, rules)), rules)
-  const prompt = promptOf(config, cold)
-  const initial = startState(config.start, beforeInput(cold), rules, startBroker, forgetClient)
+  const prompt = listPromptActions(config, cold)
+  const initial = computeStartState(config.start, beforeInput(cold), rules, startBroker, forgetClient)
   return withTiming({ ...cold, initial }, prompt, config.late)
 }
 
@@ -90,13 +90,13 @@ function forgetClient(draft: Draft<ClusterState>, broker: BrokerId): void {
   draft.zkClients[brokerProcess(broker)] = { ...freshClient, pending: [], watches: {}, alive: false }
 }
 
-function actionsOf(
+function createActions(
   { zookeeper, inFlight, sites, shutdowns, budgets }: ClusterConfig,
   kafka: ZkKafka,
 ): Model<ClusterState>["actions"] {
   const { servers, ...behaviour } = zookeeper
   const ensemble = { servers, clients: kafka.brokers.map(brokerProcess), behaviour, replacedRules: kafka.replacedRules }
-  const links = linksOf(servers + behaviour.observers, kafka).map(ends)
+  const links = listLinks(servers + behaviour.observers, kafka).map(splitLink)
   const channels = [
     ...zooKeeperChannelKeys,
     "fetchChannels",
@@ -107,7 +107,7 @@ function actionsOf(
   const network: NetworkFaults<ClusterState> = { links, channels, inFlight, onLoss: breakConnection }
   const actions = [
     ...zooKeeperActions(ensemble),
-    ...kafkaActions(kafka, ensemble, listed(budgets)),
+    ...kafkaActions(kafka, ensemble, toBudgets(budgets)),
     healLink<ClusterState>({ links }),
     cutLink<ClusterState>(network),
   ]
@@ -128,12 +128,12 @@ function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: ZkKafka)
     zkClients: Object.fromEntries(
       zkClients.map((process) => [process, { ...freshClient, alive: running.includes(process) }]),
     ),
-    links: Object.fromEntries(linksOf(zookeeper.servers + zookeeper.observers, kafka).map((link) => [link, true])),
+    links: Object.fromEntries(listLinks(zookeeper.servers + zookeeper.observers, kafka).map((link) => [link, true])),
     zkChannels: zooKeeperChannels(zkClients, zookeeper.servers + zookeeper.observers),
     ...initialPeers(zookeeper, zookeeper.servers, newestIn(tree)),
-    budgets: { ...listed(budgets), ...siteBudgets(sites) },
-    ...coldKafka(kafka),
-    ...noReplacedProcesses(listed(budgets)),
+    budgets: { ...toBudgets(budgets), ...siteBudgets(sites) },
+    ...newColdKafka(kafka),
+    ...noReplacedProcesses(toBudgets(budgets)),
     history: {
       ...initialHistory(tree, zookeeper.servers, zookeeper),
       ...noKafkaHistory,
@@ -142,12 +142,12 @@ function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: ZkKafka)
 }
 
 /** The links that are used. Clients are linked only to brokers. */
-function linksOf(servers: number, kafka: ZkKafka): string[] {
+function listLinks(servers: number, kafka: ZkKafka): string[] {
   const ensemble = Array.from({ length: servers }, (_, index) => serverProcess(index + 1))
   const brokers = kafka.brokers.map(brokerProcess)
   const clients = kafka.clients.map(clientProcess)
   return allLinks([...ensemble, ...brokers, ...clients]).filter((link) => {
-    const { from, to } = ends(link)
+    const { from, to } = splitLink(link)
     const isClient = (process: string) => clients.includes(process)
     return !(isClient(from) && !brokers.includes(to)) && !(isClient(to) && !brokers.includes(from))
   })

@@ -1,7 +1,7 @@
 import type { Model } from "../../engine/index.ts"
 import { promptBetweenBrokersAndClients } from "../broker/index.ts"
-import type { Prompt } from "../network/prompt.ts"
-import { type PromptGroup, promptFrom } from "../network/prompt-groups.ts"
+import type { PromptAction } from "../network/prompt.ts"
+import { type PromptGroup, selectPromptActions } from "../network/prompt-groups.ts"
 import { promptInTransactions } from "../transactions/replicated/model.ts"
 import { packetActions, threadActions } from "../zookeeper/index.ts"
 import type { ClusterConfig } from "./config.ts"
@@ -43,7 +43,13 @@ const promptActions: Readonly<Record<ClusterConfig["prompt"][number], readonly P
 }
 
 /** The actions that happen as soon as they can, in the order of the model's actions. */
-export function promptOf({ prompt, zookeeper }: ClusterConfig, model: Model<ClusterState>): Prompt<ClusterState>[] {
+export function listPromptActions(
+  { prompt, zookeeper }: ClusterConfig,
+  model: Model<ClusterState>,
+): PromptAction<ClusterState>[] {
   const isFiner = prompt.includes("zookeeper") && zookeeper.grain !== "atomic"
-  return promptFrom([...prompt.flatMap((kind) => promptActions[kind]), ...(isFiner ? betweenServers : [])], model)
+  return selectPromptActions(
+    [...prompt.flatMap((kind) => promptActions[kind]), ...(isFiner ? betweenServers : [])],
+    model,
+  )
 }

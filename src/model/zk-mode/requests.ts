@@ -1,5 +1,5 @@
 import { changed } from "../../engine/draft/index.ts"
-import { kafkaFrom } from "../broker/config.ts"
+import { createKafka } from "../broker/config.ts"
 import { partitionName } from "../broker/names.ts"
 import type { AdminRequest, Answered } from "../broker/requests.ts"
 import type { TopicName } from "../broker/state.ts"
@@ -7,12 +7,12 @@ import { elect } from "./actions/administration/elections.ts"
 import { reassign, targetOfCancellation } from "./actions/administration/reassignment.ts"
 import { idleController } from "./actions/administration/serving-controller.ts"
 import {
-  type Answer,
-  type Serving,
   serveCreation,
   serveDeletion,
   serveExpansion,
   serveSettings,
+  type TopicRequestContext,
+  type ZkAdminResponse,
 } from "./actions/administration/topic-requests.ts"
 import type { ClusterConfig } from "./config.ts"
 import { metadataInZooKeeper } from "./metadata-in-zookeeper.ts"
@@ -30,35 +30,38 @@ export function administer(
   topic: TopicName,
   request: AdminRequest,
 ): Answered<ClusterState> {
-  const kafka = kafkaFrom(config.kafka, isrInZooKeeper)
+  const kafka = createKafka(config.kafka, isrInZooKeeper)
   const broker = metadataInZooKeeper(state).controller?.broker
   const controller = broker === undefined ? null : idleController(state, broker)
-  let answer: Answer = { answer: "REQUEST_TIMED_OUT" }
-  if (broker === undefined || controller === null) return { state, ...answer }
+  let response: ZkAdminResponse = { answer: "REQUEST_TIMED_OUT" }
+  if (broker === undefined || controller === null) return { state, ...response }
   const next = changed(state, (draft) => {
-    answer = serve({ kafka, draft, broker, controller, topic }, request)
+    response = serve({ kafka, draft, broker, controller, topic }, request)
   })
-  return { state: next, ...answer }
+  return { state: next, ...response }
 }
 
-function serve(serving: Serving, request: AdminRequest): Answer {
+function serve(context: TopicRequestContext, request: AdminRequest): ZkAdminResponse {
   switch (request.is) {
     case "create":
-      return serveCreation(serving, request)
+      return serveCreation(context, request)
     case "add-partition":
-      return serveExpansion(serving, request.replicas)
+      return serveExpansion(context, request.replicas)
     case "configure":
-      return serveSettings(serving, request)
+      return serveSettings(context, request)
     case "delete":
-      return serveDeletion(serving)
+      return serveDeletion(context)
     default:
-      return { answer: servePartition(serving, request) }
+      return { answer: servePartition(context, request) }
   }
 }
 
 type PartitionRequest = Exclude<AdminRequest, { is: "create" | "add-partition" | "configure" | "delete" }>
 
-function servePartition({ kafka, draft, broker, controller, topic }: Serving, request: PartitionRequest): string {
+function servePartition(
+  { kafka, draft, broker, controller, topic }: TopicRequestContext,
+  request: PartitionRequest,
+): string {
   const at = { broker, partition: partitionName(topic, request.partition ?? 0) }
   switch (request.is) {
     case "reassign":

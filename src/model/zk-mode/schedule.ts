@@ -1,15 +1,15 @@
 import { dataPlaneSchedule } from "../broker/schedule.ts"
-import { words } from "../schedule.ts"
+import { splitWords } from "../schedule.ts"
 
 /** The fixed order of the steps of brokers and the network, after those of the ensemble. See `inFixedOrder`. */
 export const kafkaSchedule: readonly string[] = [
-  ...words(`
+  ...splitWords(`
     CheckpointHighWatermarks ConnectToZooKeeper DisconnectFromZooKeeper HandleZooKeeper HandleLeaderAndIsr
     HandleUpdateMetadata HandleStopReplica HandleStopReplicaResponse HandleAlterPartition
     HandleAlterPartitionResponse RetryAlterPartition HandleControlledShutdown HandleControlledShutdownResponse
     RetryControlledShutdown StopWithoutController`),
   ...dataPlaneSchedule,
-  ...words(
+  ...splitWords(
     "RebalanceLeader RestartBroker HandleLateStopReplica DeleteUndatedSegment ReportDiskFailure HealLink HealSite",
   ),
 ]

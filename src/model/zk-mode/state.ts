@@ -1,13 +1,13 @@
 import type { KafkaHistory } from "../broker/history.ts"
 import type { ControllerMessage } from "../broker/messages.ts"
-import type { Broker, BrokerId, DataPlane, PartitionName } from "../broker/state.ts"
+import type { BrokerId, BrokerState, DataPlane, PartitionName } from "../broker/state.ts"
 import type { Channels } from "../network/state.ts"
 import type { ZooKeeperState } from "../zookeeper/index.ts"
-import type { Controller } from "./controller/state.ts"
+import type { ZkController } from "./controller/state.ts"
 import type { ControlMessage, StopReplica } from "./messages.ts"
 
 /** A broker, with what rare faults and older controllers leave behind in it. */
-interface ZkBroker extends Broker {
+interface ZkBroker extends BrokerState {
   /** On disk: it has closed its logs cleanly. Only set while `budgets.interruptedLoads` has anything left. */
   readonly hasCleanShutdownFile?: true
   /** On disk: it has once started with an empty disk, or after a power failure. Only set under `leaderAfterLoss: bounced`. */
@@ -29,7 +29,7 @@ interface ZkBroker extends Broker {
 /** A Kafka cluster with ZooKeeper, where one of the brokers is the controller. */
 export interface ClusterState extends Omit<ZooKeeperState, "history">, Omit<DataPlane, "history"> {
   readonly brokers: Readonly<Record<BrokerId, ZkBroker>>
-  readonly controllers: Readonly<Record<BrokerId, Controller | null>>
+  readonly controllers: Readonly<Record<BrokerId, ZkController | null>>
   readonly controlChannels: Channels<ControlMessage>
   /** First copies of requests that have been sent twice. They wait at the broker and are handled later. */
   readonly lateRequests: Readonly<Record<BrokerId, readonly StopReplica[]>>

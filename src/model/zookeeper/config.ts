@@ -1,6 +1,6 @@
 import * as z from "zod"
 import { newMembersConfig } from "../member-lists.ts"
-import { mistakesInSites, sitesConfig } from "../network/sites.ts"
+import { findSiteErrors, sitesConfig } from "../network/sites.ts"
 import { zooKeeperBehaviour } from "./behaviour/index.ts"
 import { checkGroups } from "./groups.ts"
 
@@ -137,7 +137,7 @@ export const zooKeeperConfig = z
     const names = (prefix: string, count: number) =>
       Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`)
     const known = [...names("zk", Math.max(servers, ...newMembers) + zookeeper.observers), ...names("client", clients)]
-    for (const mistake of mistakesInSites(sites, known)) context.addIssue({ code: "custom", ...mistake })
+    for (const mistake of findSiteErrors(sites, known)) context.addIssue({ code: "custom", ...mistake })
   })
   .readonly()
 

@@ -1,4 +1,4 @@
-import { subsets } from "../member-lists.ts"
+import { listSubsets } from "../member-lists.ts"
 import type { ProcessName } from "../network/state.ts"
 import type { Rules } from "../rules.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
@@ -42,7 +42,7 @@ export function elections({ servers, behaviour, hasOwnLists, replacedRules }: En
   return serverIds(servers)
     .filter((leader) => mayLead(seated, leader))
     .flatMap((leader) =>
-      subsets(serverIds(servers))
+      listSubsets(serverIds(servers))
         .filter((voters) => voters.includes(leader))
         .filter((voters) => isAnySet || areEnough(seated, behaviour.electionQuorum, (id) => voters.includes(id)))
         .map((voters) => ({ leader, voters })),

@@ -1,7 +1,7 @@
 import { derived } from "../../engine/derived.ts"
 import { memoizeOne } from "../memoized.ts"
 import { connected } from "../network/channels.ts"
-import type { Share } from "../quorum/index.ts"
+import type { QuorumShare } from "../quorum/index.ts"
 import type { Rules } from "../rules.ts"
 import { hasQuorum, keepsQuorum, type QuorumRules } from "./quorums.ts"
 import { lastLogged } from "./servers.ts"
@@ -44,12 +44,12 @@ export const canCommit = (state: ZooKeeperView, leaderId: number, rules: QuorumR
   hasQuorum(rules, "writeQuorum", state.servers, leaderId, (id) => id === leaderId || isInTouch(state, id, leaderId))
 
 /** The leader with a quorum behind it, or null. A wrong quorum can allow two; then the one of the later epoch. */
-export const leaderServer = (state: ZooKeeperView, kind: Share = "majority", rules?: Rules): number | null =>
+export const leaderServer = (state: ZooKeeperView, kind: QuorumShare = "majority", rules?: Rules): number | null =>
   rules?.zabCommitQuorum ? findLeader(state, kind, rules) : leaderBy(kind)(state)
 
-const leaderBy = memoizeOne((kind: Share) => derived((state: ZooKeeperView) => findLeader(state, kind)))
+const leaderBy = memoizeOne((kind: QuorumShare) => derived((state: ZooKeeperView) => findLeader(state, kind)))
 
-function findLeader(state: ZooKeeperView, kind: Share, replacedRules?: Rules): number | null {
+function findLeader(state: ZooKeeperView, kind: QuorumShare, replacedRules?: Rules): number | null {
   const rules = { behaviour: { electionQuorum: kind, writeQuorum: kind }, replacedRules }
   let found: number | null = null
   for (let id = 1; state.servers[id] !== undefined; id += 1) {

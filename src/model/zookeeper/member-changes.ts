@@ -1,6 +1,6 @@
 import { type Action, action } from "../../engine/model.ts"
-import { affords, listed } from "../budgets.ts"
-import { type MemberList, memberListsOf } from "../member-lists.ts"
+import { hasBudget, toBudgets } from "../budgets.ts"
+import { listMemberChoices, type MemberList } from "../member-lists.ts"
 import { crash, start } from "./atomic/lifecycle.ts"
 import type { ZooKeeperConfig } from "./config.ts"
 import { type Ensemble, serverIds } from "./ensemble.ts"
@@ -13,7 +13,7 @@ type Given = Pick<ZooKeeperConfig, "servers" | "newMembers" | "zookeeper" | "bud
 
 /** Whether each server has a list of members of its own. */
 export const hasOwnLists = ({ zookeeper, budgets }: Given): boolean =>
-  affords({ budgets: listed(budgets) }, "memberChanges") && zookeeper.grain === "atomic" && !zookeeper.groups
+  hasBudget({ budgets: toBudgets(budgets) }, "memberChanges") && zookeeper.grain === "atomic" && !zookeeper.groups
 
 /** The number of voters, with those that only `newMembers` names. */
 export const votersIn = (config: Given): number =>
@@ -38,7 +38,10 @@ export const restartWithMembers = (ensemble: Ensemble, rolledOut: MemberList | u
     kind: "fault",
     spends: "memberChanges",
     cites: ["zookeeper.member-lists"],
-    choices: memberListsOf(serverIds(ensemble.servers), rolledOut).map(([server, members]) => ({ server, members })),
+    choices: listMemberChoices(serverIds(ensemble.servers), rolledOut).map(([server, members]) => ({
+      server,
+      members,
+    })),
     guard: (state, { server, members }) => String(state.servers[server]?.members) !== String(members),
     effect(draft, { server, members }) {
       crash(draft, server)

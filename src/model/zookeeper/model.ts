@@ -1,9 +1,9 @@
 import type { Image, Model, Symmetry } from "../../engine/model.ts"
 import { blameRules } from "../blame-rules.ts"
-import { affords, listed, withAftermath } from "../budgets.ts"
+import { hasBudget, toBudgets, withFollowUpSteps } from "../budgets.ts"
 import { cutLink, healLink, type NetworkFaults } from "../network/faults.ts"
 import { siteBudgets, withSites } from "../network/sites.ts"
-import { allLinks, ends, type ProcessName } from "../network/state.ts"
+import { allLinks, type ProcessName, splitLink } from "../network/state.ts"
 import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { type Ensemble, zooKeeperActions } from "./actions.ts"
@@ -49,10 +49,10 @@ export function zooKeeper(
     hasOwnLists: hasOwnLists(config),
   }
   const { observers } = config.zookeeper
-  const budgets = listed(config.budgets)
-  const losesVotes = affords({ budgets }, "staleConnections")
+  const budgets = toBudgets(config.budgets)
+  const losesVotes = hasBudget({ budgets }, "staleConnections")
   const names = allProcessLinks(clients, ensemble.servers + observers)
-  const links = names.map(ends)
+  const links = names.map(splitLink)
   const sessions = config.attachedTo === 0 ? {} : firstSessions(clients)
   const tree = treeWith(
     [
@@ -84,10 +84,10 @@ export function zooKeeper(
   const actions = [
     ...zooKeeperActions(ensemble),
     ...plainClientActions(ensemble),
-    ...withAftermath(budgets, voteConnectionActions(ensemble)),
+    ...withFollowUpSteps(budgets, voteConnectionActions(ensemble)),
     ...diskErrorActions(ensemble),
     ...(ensemble.hasOwnLists ? [restartWithMembers(ensemble, config.newMembers)] : []),
-    ...withAftermath(budgets, stalledCommitActions(ensemble)),
+    ...withFollowUpSteps(budgets, stalledCommitActions(ensemble)),
     healLink<ZooKeeperState>({ links }),
     cutLink<ZooKeeperState>(network),
   ]
@@ -131,7 +131,7 @@ function attached(
 function allProcessLinks(clients: readonly ProcessName[], servers: number) {
   const processes = [...Array.from({ length: servers }, (_, i) => serverProcess(i + 1)), ...clients]
   return allLinks(processes).filter((link) => {
-    const { from, to } = ends(link)
+    const { from, to } = splitLink(link)
     return !(clients.includes(from) && clients.includes(to))
   })
 }

@@ -1,30 +1,30 @@
 import { applyRule } from "../apply-rule.ts"
-import { isHierarchicalQuorum, majority, type Share, type WeighedVoter } from "../quorum/index.ts"
+import { isHierarchicalQuorum, majority, type QuorumShare, type WeightedVoter } from "../quorum/index.ts"
 import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"
 import { ensembleSize, type Server } from "./state.ts"
 
 /** How many of so many servers make a quorum. `half` is wrong: two halves of an even ensemble need not share a server. */
-export const quorumSize = (kind: Share, servers: number): number =>
+export const quorumSize = (kind: QuorumShare, servers: number): number =>
   kind === "majority" ? majority(servers) : Math.ceil(servers / 2)
 
 /** What counting votes needs to know of each server. Without seats every voter counts the same. */
 export type Seated = Readonly<Record<number, Pick<Server, "observer" | "seat" | "members"> | undefined>>
 
 /** Whether some servers include a quorum of the voters (rules quorum.majority and quorum.hierarchical). */
-export function areEnough(servers: Seated, kind: Share, isMember: (id: number) => boolean): boolean {
+export function areEnough(servers: Seated, kind: QuorumShare, isMember: (id: number) => boolean): boolean {
   const size = ensembleSize(servers)
   const members: number[] = []
   for (let id = 1; id <= size; id += 1) if (isMember(id)) members.push(id)
   if (servers[1]?.members !== undefined) return outvoteTheRest(servers, kind, members)
   if (servers[1]?.seat === undefined) return members.length >= quorumSize(kind, size)
-  const voters: WeighedVoter<number>[] = []
+  const voters: WeightedVoter<number>[] = []
   for (let id = 1; id <= size; id += 1) voters.push({ id, group: 0, weight: 0, ...servers[id]?.seat })
   return isHierarchicalQuorum(members, voters, kind)
 }
 
 /** The same as one server counts them: by its own list of members, if it has one (rule zookeeper.member-lists). */
-function areEnoughFor(servers: Seated, id: number, kind: Share, isMember: (id: number) => boolean): boolean {
+function areEnoughFor(servers: Seated, id: number, kind: QuorumShare, isMember: (id: number) => boolean): boolean {
   const list = servers[id]?.members
   if (list === undefined) return areEnough(servers, kind, isMember)
   return list.filter(isMember).length >= quorumSize(kind, list.length)
@@ -35,7 +35,7 @@ export type QuorumKind = "electionQuorum" | "writeQuorum"
 
 /** What counts as a quorum in an ensemble. */
 export interface QuorumRules {
-  readonly behaviour: Readonly<Record<QuorumKind, Share>>
+  readonly behaviour: Readonly<Record<QuorumKind, QuorumShare>>
   readonly replacedRules?: Rules | undefined
 }
 
@@ -87,9 +87,9 @@ export function keepsQuorum(
 }
 
 /** Where lists differ, some servers are a quorum if they can elect one of them, and the rest cannot. */
-function outvoteTheRest(servers: Seated, kind: Share, some: readonly number[]): boolean {
+function outvoteTheRest(servers: Seated, kind: QuorumShare, some: readonly number[]): boolean {
   const canVoteFor = (voter: number, id: number): boolean => lists(servers, voter, voter) && lists(servers, voter, id)
-  const isQuorum = (ids: readonly number[], share: Share): boolean =>
+  const isQuorum = (ids: readonly number[], share: QuorumShare): boolean =>
     ids.some((id) => areEnoughFor(servers, id, share, (other) => ids.includes(other) && canVoteFor(other, id)))
   const rest = upTo(ensembleSize(servers)).filter((id) => !some.includes(id))
   return isQuorum(some, kind) && !isQuorum(rest, "majority")

@@ -1,11 +1,11 @@
-import { words } from "../schedule.ts"
+import { splitWords } from "../schedule.ts"
 import type { ZooKeeperBehaviour } from "./behaviour/index.ts"
 
-const atomic = words(`
+const atomic = splitWords(`
   ElectZooKeeperLeader FollowerJoins FollowerLeaves LeaderStepsDown ServeRequest ApplyCommitted ExpireLostSession
   RemoveEphemerals RestartServer`)
 
-const peers = words(`
+const peers = splitWords(`
   ElectZooKeeperLeader FindLeader HandleNotification ConcludeElection CountVotesAgain ResendNotification
   ConnectToLeader HandleFollowerInfo HandleLeaderInfo HandleAckEpoch SynchroniseLearner SendSnapshot
   HandleSynchronisation HandleHistory HandleNewLeader PrepareForNewLeader HandleUpToDate LogTransaction
@@ -18,6 +18,6 @@ export const ensembleSchedule = ({ grain }: Pick<ZooKeeperBehaviour, "grain">): 
   grain === "atomic" ? atomic : peers
 
 /** The steps that the model `zookeeper` has after those. */
-export const plainSchedule = words(`
+export const plainSchedule = splitWords(`
   ClientConnects ClientReceives ClientDisconnects RestartClient RenewVoteConnection ApplyStalledCommit HealLink
   HealSite`)

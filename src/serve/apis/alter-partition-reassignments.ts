@@ -1,6 +1,6 @@
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import { partitionName } from "../../model/broker/names.ts"
-import type { Decision } from "../../model/kraft/controller/decision.ts"
+import type { ControllerDecision } from "../../model/kraft/controller/decision.ts"
 import { withoutReassignment, withReplicas } from "../../model/kraft/controller/reassign.ts"
 import { forwarded, serves } from "../api.ts"
 
@@ -8,7 +8,7 @@ export const serveAlterPartitionReassignments = serves("AlterPartitionReassignme
   const { topics, allowReplicationFactorChange } = request
   if (topics.length === 0) return {}
   const { driver } = at.server
-  function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): Decision {
+  function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): ControllerDecision {
     const { kraft, metadata } = driver
     if (replicas === null) return withoutReassignment(kraft.rules, metadata, partition)
     const decision = withReplicas(kraft.rules, metadata, partition, replicas)

@@ -1,5 +1,5 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { deletionEnd, lowWatermark } from "../../model/served/delete-records.ts"
+import { findDeletionEnd, lowWatermark } from "../../model/served/delete-records.ts"
 import { type AnyError, type Arrived, code, type FoundPartition, findPartition, liveBrokers, serves } from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { rememberTimes } from "../record-times.ts"
@@ -36,7 +36,7 @@ async function deleteBelow(
 ): Promise<number | AnyError> {
   const { driver, store, clock } = at.server
   if (isInternal(topic.name)) return "INVALID_TOPIC_EXCEPTION"
-  const end = deletionEnd(replica, at.server.plan.settings.ofTopic(topic.name, "cleanup.policy"), asked)
+  const end = findDeletionEnd(replica, at.server.plan.settings.ofTopic(topic.name, "cleanup.policy"), asked)
   if (typeof end === "string") return end
   const live = (): Replica[] => liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
   for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))

@@ -1,4 +1,4 @@
-import { activeProducers } from "../../model/served/active-producers.ts"
+import { readActiveProducers } from "../../model/served/active-producers.ts"
 import { code, findPartition, serves } from "../api.ts"
 import { timeOfBatch } from "../record-times.ts"
 import { isInternal, mistakeInName } from "../topics.ts"
@@ -16,7 +16,7 @@ export const serveDescribeProducers = serves("DescribeProducers", [0, 0], ({ top
         isInternal(name) ? -1 : timeOfBatch(at.server.store, replica, BigInt(id), offset)
       return {
         partitionIndex,
-        activeProducers: [...activeProducers(replica)].map(([id, known]) => ({
+        activeProducers: [...readActiveProducers(replica)].map(([id, known]) => ({
           ...known,
           producerId: BigInt(id),
           lastTimestamp: timeAt(id, known.lastOffset),

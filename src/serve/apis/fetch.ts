@@ -1,7 +1,7 @@
 import type { Kafka } from "../../model/broker/config.ts"
 import type { PartitionName } from "../../model/broker/ids.ts"
-import { afterGap } from "../../model/broker/replica/gaps.ts"
-import { answerFetch } from "../../model/broker/replica/serve-follower.ts"
+import { skipGap } from "../../model/broker/replica/gaps.ts"
+import { serveFollowerFetch } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { stableEndOf, transactionIndexOf } from "../../model/served/transaction-index.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
@@ -132,7 +132,7 @@ function divergence(
   { lastFetchedEpoch }: Asked,
 ): PartitionAnswer | AnyError | null {
   if (lastFetchedEpoch < 0 || replica.leadership === null) return null
-  const result = answerFetch(server.driver.kraft.kafka.behaviour, replica, broker, {
+  const result = serveFollowerFetch(server.driver.kraft.kafka.behaviour, replica, broker, {
     kind: "Fetch",
     ...fetch,
     lastFetchedEpoch,
@@ -150,7 +150,7 @@ function readBatches(
 ): PartitionAnswer | AnyError {
   const batches = [] as Buffer[]
   const room = Math.min(read.room, read.bytes + asked.partitionMaxBytes)
-  fetch.offset = afterGap(replica, fetch.offset)
+  fetch.offset = skipGap(replica, fetch.offset)
   const end = segmentEnd(replica, fetch.offset)
   while (fetch.offset < end) {
     const result = server.driver.read(read.kafka, broker, fetch)
@@ -166,7 +166,7 @@ function readBatches(
     }
     batches.push(bytes)
     read.bytes += bytes.length
-    fetch.offset = afterGap(replica, first + count)
+    fetch.offset = skipGap(replica, first + count)
   }
   read.endsSegment ||= fetch.offset >= end
   const records = batches.length > 1 ? Buffer.concat(batches) : (batches[0] ?? noRecords)

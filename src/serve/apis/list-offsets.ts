@@ -1,5 +1,5 @@
 import { latestOffset } from "../../model/broker/replica/serve-consumer.ts"
-import { requestError } from "../../model/broker/replica/serve-follower.ts"
+import { findRequestError } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { groupedBy } from "../../support/collections.ts"
 import {
@@ -75,7 +75,7 @@ function offsetFor(
   if (typeof found === "string") return found
   const { replica } = found
   if (replica === null) return "NOT_LEADER"
-  const error = requestError(replica, epochOrNull(currentLeaderEpoch))
+  const error = findRequestError(replica, epochOrNull(currentLeaderEpoch))
   if (error !== null && (error !== "NOT_LEADER" || replicaId !== replicaIds.debugger)) return error
   const { leaderEpoch } = replica
   const isEarliest = time === times.earliest || time === times.earliestLocal

@@ -1,5 +1,5 @@
 import type { GroupResponse } from "../../model/groups/coordinator/requests.ts"
-import type { Commit } from "../../model/served/group-shard.ts"
+import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
 import { type AnswerOf, type Arrived, code, type RequestOf, serves, type TopicReference } from "../api.ts"
 import { askGroup, assignmentOf } from "../groups.ts"
 import { topicsToFetch } from "../offset-topics.ts"
@@ -35,7 +35,7 @@ async function offsetsOf(
   const partitions = asked.flatMap(({ entries }) =>
     entries.flatMap(({ found }) => (typeof found === "string" ? [] : found.partition)),
   )
-  const { error, offsets, unstable }: GroupResponse<Commit> =
+  const { error, offsets, unstable }: GroupResponse<ServedOffsetCommit> =
     at.version === 0
       ? { error: "UNSUPPORTED_VERSION" }
       : await askGroup(at, groupId, { kind: "OffsetFetch", member, partitions, requireStable })

@@ -1,4 +1,4 @@
-import { answerEpochEnd } from "../../model/broker/replica/serve-follower.ts"
+import { serveEpochEnd } from "../../model/broker/replica/serve-follower.ts"
 import { code, epochOrNull, findPartition, serves } from "../api.ts"
 
 export const serveOffsetForLeaderEpoch = serves("OffsetForLeaderEpoch", [0, 4], ({ topics }, at) => ({
@@ -7,7 +7,7 @@ export const serveOffsetForLeaderEpoch = serves("OffsetForLeaderEpoch", [0, 4], 
     partitions: partitions.map(({ partition, currentLeaderEpoch, leaderEpoch: epoch }) => {
       const found = findPartition(at, { name: topic }, partition)
       if (typeof found === "string") return { partition, errorCode: code(found) }
-      const result = answerEpochEnd(at.server.driver.kraft.kafka.behaviour, found.replica, {
+      const result = serveEpochEnd(at.server.driver.kraft.kafka.behaviour, found.replica, {
         leaderEpoch: epochOrNull(currentLeaderEpoch),
         epoch,
       })

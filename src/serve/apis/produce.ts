@@ -1,5 +1,5 @@
 import type { PartitionName } from "../../model/broker/ids.ts"
-import { requestError } from "../../model/broker/replica/serve-follower.ts"
+import { findRequestError } from "../../model/broker/replica/serve-follower.ts"
 import type { Written } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
@@ -125,7 +125,7 @@ function stored(
   demands: Demands,
 ): number | Failure {
   if (Math.abs(acks) > 1) return { error: "INVALID_REQUIRED_ACKS" }
-  const error = isInternal(topic.name) ? "INVALID_TOPIC_EXCEPTION" : requestError(replica, null)
+  const error = isInternal(topic.name) ? "INVALID_TOPIC_EXCEPTION" : findRequestError(replica, null)
   const checked = error ? ({ error } as const) : inspectBatch(batch, demands)
   if ("error" in checked) return checked
   if (!server.store.hasRoom(checked.bytes, batch.count)) {

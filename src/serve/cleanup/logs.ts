@@ -1,8 +1,8 @@
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { cleaned } from "../../model/compaction/cleaner.ts"
-import { activeProducers } from "../../model/served/active-producers.ts"
-import { cleanableEndOf, snapshotOf } from "../../model/served/compacted-log.ts"
+import { cleanBatches } from "../../model/compaction/cleaner.ts"
+import { readActiveProducers } from "../../model/served/active-producers.ts"
+import { findCleanableEnd, snapshotProducers } from "../../model/served/compacted-log.ts"
 import { Garbled } from "../../wire/garbled.ts"
 import { rememberProducerTimes, timeOfBatch } from "../record-times.ts"
 import type { Server } from "../server.ts"
@@ -58,7 +58,7 @@ export function compactIfDirty(log: RunningLog): void {
 function cleanableSegments(log: RunningLog): readonly Segment[] {
   const { server, replica, policy, now } = log
   if (!policy.compacts) return []
-  const limit = cleanableEndOf(server.plan.rules.cleaner, replica)
+  const limit = findCleanableEnd(server.plan.rules.cleaner, replica)
   const isOldEnough = ({ largestTime }: Segment): boolean =>
     policy.minLagMs === 0 || now - largestTime >= policy.minLagMs
   return leading(
@@ -72,9 +72,9 @@ function compact(log: RunningLog, segments: readonly Segment[]): void {
   const end = segments.at(-1)?.end
   if (end === undefined) return
   const dirtyFrom = segments.findLast(({ state }) => state === "clean")?.end ?? replica.logStart
-  const pass = { ...snapshotOf(replica), dirtyFrom, end, now, horizonFor: () => now + policy.deleteRetentionMs }
+  const pass = { ...snapshotProducers(replica), dirtyFrom, end, now, horizonFor: () => now + policy.deleteRetentionMs }
   try {
-    const { batches, aborted } = cleaned(server.plan.rules.cleaner, rewriter.read(replica, end), pass)
+    const { batches, aborted } = cleanBatches(server.plan.rules.cleaner, rewriter.read(replica, end), pass)
     rememberProducerTimes(server.store, replica, end)
     server.driver.logs.clean(log, { end, aborted, batches: batches.map((one) => rewriter.write(replica, one)) })
     noteCleaned(server.store, replica, policy, end)
@@ -105,7 +105,7 @@ export function deleteOldSegments(log: RunningLog): void {
 /** The timestamp of its last batch counts, and an open transaction keeps a producer (ProducerStateManager.isProducerExpired). */
 export function expireProducers(log: RunningLog): void {
   const { server, replica, now } = log
-  const idle = [...activeProducers(replica)].filter(([id, { lastOffset, currentTxnStartOffset }]) => {
+  const idle = [...readActiveProducers(replica)].filter(([id, { lastOffset, currentTxnStartOffset }]) => {
     const time = timeOfBatch(server.store, replica, BigInt(id), lastOffset)
     return currentTxnStartOffset < 0 && time >= 0 && now - time >= server.number("producer.id.expiration.ms")
   })

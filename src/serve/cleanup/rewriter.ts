@@ -1,5 +1,5 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
-import type { NumberedBatch } from "../../model/served/compacted-log.ts"
+import type { CleanableBatch } from "../../model/served/compacted-log.ts"
 import { cached } from "../../support/collections.ts"
 import { type Batch, isData, largestTime } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"
@@ -8,21 +8,21 @@ import type { Store } from "../store.ts"
 /** Translates between the bytes of one partition and the cleaner's batches. Replicas with the same result share the work and the memory. */
 export class Rewriter {
   readonly #store: Store
-  readonly #read = new Map<number, NumberedBatch>()
+  readonly #read = new Map<number, CleanableBatch>()
   readonly #written = new Map<string, number>()
 
   constructor(store: Store) {
     this.#store = store
   }
 
-  read(replica: Replica, end: number): readonly NumberedBatch[] {
+  read(replica: Replica, end: number): readonly CleanableBatch[] {
     return Array.from(this.#store.batchesOf(replica, end), ({ value, bytes }) =>
       cached(this.#read, value, () => outlineOf(decoded(bytes), value)),
     )
   }
 
   /** Stores a batch that the cleaner has changed, under a new number. */
-  write(replica: Replica, batch: NumberedBatch): NumberedBatch {
+  write(replica: Replica, batch: CleanableBatch): CleanableBatch {
     if (this.#read.get(batch.value) === batch) return batch
     const offsets = batch.records.map(({ offset }) => offset)
     const value = cached(this.#written, `${batch.value} ${batch.deleteHorizon} ${offsets}`, () => {
@@ -37,7 +37,7 @@ export class Rewriter {
 const decoded = (bytes: Buffer): Batch => readBatches(bytes)[0] as Batch
 
 /** It has no values, so that a pass does not hold a whole log decompressed. */
-function outlineOf(batch: Batch, value: number): NumberedBatch {
+function outlineOf(batch: Batch, value: number): CleanableBatch {
   const { firstOffset, lastOffset, records, producer, kind, deleteHorizon } = batch
   return {
     value,

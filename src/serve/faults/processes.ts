@@ -6,13 +6,13 @@ import { controllerOf, type Scene } from "./scene.ts"
 /* Faults of the processes of brokers and controllers. `Faults` describes each. */
 
 function halt(scene: Scene, command: string, action: "CrashBroker" | "ShutDownBroker", broker: number): Damage {
-  if (!scene.driver.happen(action, { broker })) refuse(`broker ${broker} is already down`)
+  if (!scene.driver.tryEvent(action, { broker })) refuse(`broker ${broker} is already down`)
   scene.settle()
   return { command: `${command} ${broker}`, kind: "broker", id: broker, repair: () => start(scene, broker) }
 }
 
 function start({ driver }: Scene, broker: number): void {
-  if (!driver.happen("RestartBroker", { broker })) refuse(`broker ${broker} is still stopping`)
+  if (!driver.tryEvent("RestartBroker", { broker })) refuse(`broker ${broker} is still stopping`)
 }
 
 export const crash = (scene: Scene, broker: number): Damage => halt(scene, "crash", "CrashBroker", broker)
@@ -37,21 +37,21 @@ export function loseDisk(scene: Scene, broker: number): undefined {
   if (driver.isUp(broker)) crash(scene, broker)
   server.store.noteGarbage()
   // A broker without records has nothing to lose.
-  if (!driver.happen("RestartBrokerWithoutDisk", { broker })) start(scene, broker)
+  if (!driver.tryEvent("RestartBrokerWithoutDisk", { broker })) start(scene, broker)
   active.forget("broker", broker)
 }
 
 export function crashController(scene: Scene, controller?: number): Damage {
   const { driver } = scene
   const voter = controllerOf(scene, controller)
-  if (!driver.happen("CrashController", { voter })) refuse(`controller ${voter} is already down`)
-  const repair = (): boolean => driver.happen("RestartController", { voter })
+  if (!driver.tryEvent("CrashController", { voter })) refuse(`controller ${voter} is already down`)
+  const repair = (): boolean => driver.tryEvent("RestartController", { voter })
   return { command: `crash-controller ${voter}`, kind: "controller", id: voter, repair }
 }
 
 export function restartController(scene: Scene, controller: number): undefined {
   const voter = controllerOf(scene, controller)
-  if (scene.driver.happen("CrashController", { voter })) scene.settle()
-  scene.driver.happen("RestartController", { voter })
+  if (scene.driver.tryEvent("CrashController", { voter })) scene.settle()
+  scene.driver.tryEvent("RestartController", { voter })
   scene.active.forget("controller", voter)
 }

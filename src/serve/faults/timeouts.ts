@@ -21,7 +21,7 @@ export function expire({ server, settle }: Scene, isChosen: (timeout: RunningTim
 
 export function expireBroker({ driver }: Scene, broker: number): undefined {
   if (driver.quorum.leader === null) refuse("only an active controller can fence a broker. Restart one")
-  if (!driver.happen("ExpireLostSession", { broker }) && !driver.happen("ExpireSession", { broker }))
+  if (!driver.tryEvent("ExpireLostSession", { broker }) && !driver.tryEvent("ExpireSession", { broker }))
     refuse(`broker ${broker} has no session`)
 }
 

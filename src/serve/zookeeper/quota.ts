@@ -1,4 +1,4 @@
-import type { Admission } from "../../driver/served/ensemble.ts"
+import type { TxnAdmissionCheck } from "../../driver/served/ensemble.ts"
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"
 import type { Host } from "../host.ts"
@@ -16,7 +16,7 @@ function sizeOf(path: string, node: Znode | null | undefined): number {
 }
 
 /** Admits the transactions that keep the tree within its limits. */
-export function quota(host: Host, memory: number): Admission {
+export function quota(host: Host, memory: number): TxnAdmissionCheck {
   let used = { count: 0, size: 0 }
   return ({ nodes }, { changes }) => {
     let { count, size } = used

@@ -1,4 +1,4 @@
-import type { Situation, Trail } from "../../../driver/driver.ts"
+import type { DriverState, StepHistory } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { ofTopic } from "../recording/changes.ts"
 import { type Mismatch, mismatchOf, type Seen, seenIn } from "./difference.ts"
@@ -13,16 +13,16 @@ import { controllerIn, lockedOutIn, partitionViews } from "./view.ts"
 export interface Follower {
   readonly topic: string
   readonly instance: Instance
-  readonly situation: Situation
+  readonly situation: DriverState
   /** See `epochLeads`. */
   readonly leads: readonly number[]
 }
 
 /** The model at rest after a round, under one schedule. */
 export interface Attempt {
-  readonly situation: Situation
+  readonly situation: DriverState
   /** The steps that led to rest, before the recorder killed a broker that was locked out. */
-  readonly trail: Trail | null
+  readonly trail: StepHistory | null
   readonly model: Seen
   /** The brokers that could not join the cluster in the model. */
   readonly locksOut: readonly BrokerId[]
@@ -60,7 +60,7 @@ export function attemptsAt(follower: Follower, scene: Scene): (schedule: Schedul
 const cannotFollow: Mismatch = { kind: "state", fields: ["event"] }
 
 /** The recorder kills a broker that is locked out. */
-function withoutLockedOut(instance: Instance, situation: Situation, scene: Scene): Situation {
+function withoutLockedOut(instance: Instance, situation: DriverState, scene: Scene): DriverState {
   let now = situation
   for (const id of scene.round.lockedOut ?? []) {
     const killed = afterServerEvent(instance, now, { is: "kill", role: "broker", id }, scene)
@@ -70,7 +70,7 @@ function withoutLockedOut(instance: Instance, situation: Situation, scene: Scene
 }
 
 /** Nothing, if nobody could describe the real cluster. */
-function seenInModel(instance: Instance, { state }: Situation, { round, paused }: Scene): Omit<Seen, "lockedOut"> {
+function seenInModel(instance: Instance, { state }: DriverState, { round, paused }: Scene): Omit<Seen, "lockedOut"> {
   if (round.topics === undefined) return {}
   return {
     partitions: partitionViews(instance, state, modelTopic, paused.broker),

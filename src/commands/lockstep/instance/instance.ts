@@ -1,4 +1,4 @@
-import { profileOf, systemCalled, withRulesOf } from "../../../driver/release.ts"
+import { findBuiltInSystem, findReleaseProfile, withReleaseRules } from "../../../driver/release.ts"
 import { dataText } from "../../../engine/data.ts"
 import { override, parseOverride } from "../../../formats/spec/overrides.ts"
 import * as kraft from "../../../model/kraft/index.ts"
@@ -56,8 +56,8 @@ function withRules(
   config: KafkaConfig,
 ): KafkaConfig {
   const name = systemOf(mode)
-  const named = profileOf(name, profile)
+  const named = findReleaseProfile(name, profile)
   if (typeof named === "string") throw new QuorateError("USAGE", `no model can follow this recording: ${named}`)
-  const ofRelease = withRulesOf({ profiles: { kafka: profile }, metadata: { kind: mode } }, config)
-  return override(systemCalled(name), ofRelease, set.map(parseOverride)) as KafkaConfig
+  const ofRelease = withReleaseRules({ profiles: { kafka: profile }, metadata: { kind: mode } }, config)
+  return override(findBuiltInSystem(name), ofRelease, set.map(parseOverride)) as KafkaConfig
 }

@@ -1,4 +1,4 @@
-import { type Driver, newDriver } from "../../../driver/driver.ts"
+import { type ClusterDriver, newDriver } from "../../../driver/driver.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import type { AdminRequest, Answered } from "../../../model/broker/requests.ts"
 import * as kraft from "../../../model/kraft/index.ts"
@@ -9,7 +9,7 @@ import type { Viewed } from "./view.ts"
 export type KafkaConfig = kraft.KraftClusterConfig | zk.ClusterConfig
 
 /** A model of either mode that takes requests. It hides the type of its state, as a driver does. */
-export interface Modelled extends Driver, Viewed {
+export interface Modelled extends ClusterDriver, Viewed {
   readonly administer: (state: DataPlane, topic: string, request: AdminRequest) => Answered<DataPlane>
 }
 

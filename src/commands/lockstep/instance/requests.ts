@@ -1,4 +1,4 @@
-import type { Situation } from "../../../driver/driver.ts"
+import type { DriverState } from "../../../driver/driver.ts"
 import { changed } from "../../../engine/index.ts"
 import {
   type BrokerId,
@@ -29,7 +29,12 @@ interface Shown {
   readonly after: readonly PartitionView[] | undefined
 }
 
-export function sendRequest(instance: Instance, { state, hasQuorum }: Situation, request: Request, shown: Shown): Sent {
+export function sendRequest(
+  instance: Instance,
+  { state, hasQuorum }: DriverState,
+  request: Request,
+  shown: Shown,
+): Sent {
   if (request.is === "write") {
     const { partition = 0 } = request
     return sendRecord(state, partitionName(modelTopic, partition), shown.before?.[partition]?.leader ?? null, request)

@@ -1,8 +1,8 @@
-import type { Driver, Situation, Trail } from "../../../driver/driver.ts"
+import type { ClusterDriver, DriverState, StepHistory } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
 import type { EnabledStep } from "../../../engine/index.ts"
 import type { BrokerId, DataPlane } from "../../../model/broker/index.ts"
-import { words } from "../../../model/schedule.ts"
+import { splitWords } from "../../../model/schedule.ts"
 import { controllerIn, type Viewed } from "./view.ts"
 
 type Step = EnabledStep<DataPlane>
@@ -18,7 +18,7 @@ export interface Schedule {
 }
 
 /** The recorder sends its requests itself, so the model's client does nothing, and gets no other request served. */
-const clientActions = words(`
+const clientActions = splitWords(`
   RetryProduce HandleProduceResponse ConnectionTimesOut RequestTimesOut RequestMetadata HandleMetadata
   HandleMetadataResponse HandleConsumerFetch HandleConsumerFetchResponse HandleConsumerListOffsets
   HandleConsumerListOffsetsResponse ValidatePosition HandleConsumerOffsetsForLeaderEpoch
@@ -32,7 +32,11 @@ const brokerOf = ({ choice }: Step): BrokerId | undefined => {
   return broker ?? follower
 }
 
-export function atRest(instance: Driver & Viewed, from: Situation, { winner, late, never }: Schedule): Situation {
+export function atRest(
+  instance: ClusterDriver & Viewed,
+  from: DriverState,
+  { winner, late, never }: Schedule,
+): DriverState {
   // While nobody is the controller, the losers of the race receive nothing from ZooKeeper.
   const losesRace = (step: Step, state: DataPlane): boolean =>
     step.action === "HandleZooKeeper" &&
@@ -47,7 +51,7 @@ export function atRest(instance: Driver & Viewed, from: Situation, { winner, lat
 }
 
 /** What can be late in a run that took these steps: each action, each broker, each action at one broker, and each two brokers. */
-export function delaysIn(trail: Trail | null): readonly Steps[] {
+export function delaysIn(trail: StepHistory | null): readonly Steps[] {
   const steps = trail?.steps ?? []
   const traits: readonly ((step: Step) => unknown)[] = [
     ({ action }) => action,

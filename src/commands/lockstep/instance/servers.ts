@@ -1,5 +1,5 @@
 import { applyEvent, withCuts, withQuorum } from "../../../driver/apply.ts"
-import type { Situation } from "../../../driver/driver.ts"
+import type { DriverState } from "../../../driver/driver.ts"
 import { frozen } from "../../../engine/data.ts"
 import { findStep, take } from "../../../engine/walk.ts"
 import { type BrokerId, brokerProcess, replicaName } from "../../../model/broker/index.ts"
@@ -13,10 +13,10 @@ import type { Scene } from "./scenes.ts"
 /** The model right after the event of a server. Undefined if that cannot happen to the server. */
 export function afterServerEvent(
   instance: Instance,
-  before: Situation,
+  before: DriverState,
   event: ServerEvent,
   scene: Scene,
-): Situation | undefined {
+): DriverState | undefined {
   const situation = withPauses(instance, before, scene)
   if (event.role === "quorum" && instance.mode === "kraft")
     return withQuorum(instance, situation, scene.isFailover ? "failover" : "none")
@@ -38,7 +38,7 @@ const ofZooKeeper = {
 } as const
 
 /** A paused process reaches nobody, and its messages wait. So does the KRaft controller while it has no majority. */
-function withPauses({ atRest, mode }: Instance, situation: Situation, { paused, hasQuorum }: Scene): Situation {
+function withPauses({ atRest, mode }: Instance, situation: DriverState, { paused, hasQuorum }: Scene): DriverState {
   const { links, budgets } = atRest.state
   const silent: string[] = paused.broker.map(brokerProcess)
   if (mode === "zookeeper") silent.push(...paused.quorum.map(serverProcess))
@@ -49,7 +49,7 @@ function withPauses({ atRest, mode }: Instance, situation: Situation, { paused, 
 }
 
 /** The model lets only a broker with records lose its disk. */
-const startedEmpty = (instance: Instance, situation: Situation, broker: BrokerId): Situation | undefined =>
+const startedEmpty = (instance: Instance, situation: DriverState, broker: BrokerId): DriverState | undefined =>
   situation.state.brokers[broker]?.status === "crashed"
     ? forOtherTopics(instance, situation, "RestartBrokerWithoutDisk", broker)
     : undefined
@@ -58,7 +58,7 @@ const startedEmpty = (instance: Instance, situation: Situation, broker: BrokerId
  * A broker writes one file with the high watermarks of all replicas in use. So the replicas of other topics make it forget the
  * high watermark of a log that it no longer uses.
  */
-export function withCheckpoints(instance: Instance, situation: Situation, { hosts }: Scene): Situation {
+export function withCheckpoints(instance: Instance, situation: DriverState, { hosts }: Scene): DriverState {
   const { checkpoints, replicas } = situation.state
   const hasUnused = (broker: BrokerId): boolean =>
     Object.keys(checkpoints[broker] ?? {}).some((partition) => !replicas[replicaName(broker, partition)]?.inUse)
@@ -68,7 +68,7 @@ export function withCheckpoints(instance: Instance, situation: Situation, { host
 }
 
 /** Takes a step whose guard would hold if the model had the other topics of the recording. */
-function forOtherTopics({ model }: Instance, situation: Situation, action: string, broker: BrokerId): Situation {
+function forOtherTopics({ model }: Instance, situation: DriverState, action: string, broker: BrokerId): DriverState {
   const step = findStep(model, situation.state, { action, choice: { broker } })
   invariant(step, `no step ${action} of broker ${broker}`)
   return { ...situation, state: take(situation.state, step) }

@@ -1,4 +1,4 @@
-import type { Situation } from "../../../driver/driver.ts"
+import type { DriverState } from "../../../driver/driver.ts"
 import { groupedBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { ofTopic } from "../recording/changes.ts"
@@ -48,7 +48,7 @@ function resultsOf(start: Follower, scenes: readonly Scene[]): readonly Result[]
 }
 
 /** The model before each round up to `last`, as long as it has had no request. Topics begin there. */
-function withoutTopic(instance: Instance, scenes: readonly Scene[], last: number): readonly Situation[] {
+function withoutTopic(instance: Instance, scenes: readonly Scene[], last: number): readonly DriverState[] {
   let situation = atRest(instance, instance.atRest, { winner: scenes[0]?.winner })
   const situations = [situation]
   for (const scene of scenes.slice(0, last)) {

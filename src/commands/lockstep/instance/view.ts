@@ -1,11 +1,11 @@
-import type { Behaviour } from "../../../model/broker/config.ts"
+import type { BrokerBehaviour } from "../../../model/broker/config.ts"
 import {
   type BrokerId,
+  type CommittedPartition,
   type DataPlane,
   type PartitionAssignment,
   partitionName,
   replicaName,
-  type Stored,
   type StoredMetadata,
   type TopicName,
 } from "../../../model/broker/index.ts"
@@ -20,7 +20,7 @@ import type { ClusterShape, PartitionView } from "../recording/tape.ts"
 /** What it takes to read the state of a model. */
 export interface Viewed {
   readonly mode: ClusterShape["mode"]
-  readonly behaviour: Pick<Behaviour, "latestOffset">
+  readonly behaviour: Pick<BrokerBehaviour, "latestOffset">
 }
 
 const sorted = (brokers: readonly BrokerId[] = []): readonly BrokerId[] => brokers.toSorted((a, b) => a - b)
@@ -69,7 +69,7 @@ function moveOf({ mode }: Viewed, state: DataPlane, topic: TopicName, index: num
 }
 
 /** The request names no leader epoch, so the leader's own passes its check. */
-function endAt(viewed: Viewed, state: DataPlane, leader: BrokerId, { partition }: Stored): number | string {
+function endAt(viewed: Viewed, state: DataPlane, leader: BrokerId, { partition }: CommittedPartition): number | string {
   const replica = state.replicas[replicaName(leader, partition)] ?? null
   const result = latestOffset(viewed, replica, replica?.leaderEpoch ?? 0)
   return "latest" in result ? result.latest : errorName(result.error)

@@ -1,4 +1,4 @@
-import type { Trail } from "../../../driver/driver.ts"
+import type { StepHistory } from "../../../driver/driver.ts"
 import type { Step } from "../../../engine/index.ts"
 import { type BrokerId, brokerProcess, type DataPlane } from "../../../model/broker/index.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
@@ -82,7 +82,7 @@ const brokersIn = ({ brokers }: DataPlane): readonly BrokerId[] => Object.keys(b
 const hasWitness = (state: DataPlane, { paused }: Pauses): boolean =>
   brokersIn(state).some((broker) => isUp(state, broker) && !paused.includes(broker))
 
-const hasTimerFired = (trail: Trail | null, since: Trail | null): boolean =>
+const hasTimerFired = (trail: StepHistory | null, since: StepHistory | null): boolean =>
   trail !== null && trail !== since && (trail.steps.some(isTimer) || hasTimerFired(trail.before, since))
 
 /** Adds the pause and the timer to a planned move, and drops the logs that a client cannot read from its expected state. */

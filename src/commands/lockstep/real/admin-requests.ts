@@ -1,4 +1,4 @@
-import type { AdminRequest, TopicSettings } from "../../../model/broker/requests.ts"
+import type { AdminRequest, AdminTopicSettings } from "../../../model/broker/requests.ts"
 import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../../real-servers/kafka-settings.ts"
 import { errorCode, errorName } from "../../../wire/kafka/errors.ts"
@@ -73,7 +73,7 @@ const timeoutOf = ({ plan }: KafkaCluster): number => (usesZooKeeper(plan) ? 100
 function configsOf({
   minInsyncReplicas,
   uncleanElection,
-}: Partial<TopicSettings>): readonly { name: string; value: string }[] {
+}: Partial<AdminTopicSettings>): readonly { name: string; value: string }[] {
   const settings = { "min.insync.replicas": minInsyncReplicas, "unclean.leader.election.enable": uncleanElection }
   return Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : [{ name, value: `${value}` }]))
 }

@@ -1,5 +1,5 @@
 import { applyEvent, withQuorum } from "../../../driver/apply.ts"
-import type { Situation } from "../../../driver/driver.ts"
+import type { DriverState } from "../../../driver/driver.ts"
 import { changed } from "../../../engine/index.ts"
 import {
   type BrokerId,
@@ -22,7 +22,7 @@ import { canBeDescribed } from "./statuses.ts"
 
 /** The model at rest, and the cues that lead there. */
 export interface Progress {
-  readonly situation: Situation
+  readonly situation: DriverState
   readonly cues: readonly Cue[]
   /** Absent until the first pause. */
   readonly pauses?: Pauses
@@ -36,7 +36,7 @@ export interface Pauses {
 
 /** An event that has just happened. Its responses are known once the cluster is at rest. */
 interface Begun {
-  readonly situation: Situation
+  readonly situation: DriverState
   readonly answersAt?: (atRest: DataPlane) => Round["answers"]
 }
 
@@ -97,7 +97,7 @@ function withCues(
   before: Progress,
   event: OutsideEvent,
   begun: Begun,
-  situation: Situation,
+  situation: DriverState,
 ): Progress {
   const from = before.situation.state
   const { state } = situation
@@ -146,7 +146,7 @@ function written(setting: Setting, { situation, cues }: Progress, event: Outside
   return { situation: { ...situation, state }, answersAt: (atRest) => ({ [topic]: answerAt(atRest) }) }
 }
 
-function happened(setting: Setting, before: Situation, { action, choice }: OutsideEvent): Begun | undefined {
+function happened(setting: Setting, before: DriverState, { action, choice }: OutsideEvent): Begun | undefined {
   if (action === "Pause" || action === "Resume") return { situation: before }
   if (hasOneController(setting.config) && action.endsWith("Controller")) {
     const changes = action === "CrashController" ? (["lost"] as const) : (["failover", "back"] as const)

@@ -1,5 +1,5 @@
 import { crash } from "../../../driver/apply.ts"
-import type { Situation } from "../../../driver/driver.ts"
+import type { DriverState } from "../../../driver/driver.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { Property, Where } from "../../../engine/index.ts"
 import { enabledOf } from "../../../engine/walk.ts"
@@ -68,7 +68,7 @@ export function afterEvent(
 }
 
 /** The starts of all servers that are down, those of the quorum first. */
-function restarts({ model }: Setting, { state, hasQuorum }: Situation): readonly OutsideEvent[] {
+function restarts({ model }: Setting, { state, hasQuorum }: DriverState): readonly OutsideEvent[] {
   const healing = model.actions.filter(({ kind }) => kind === "healing")
   return [...(hasQuorum ? [] : [{ action: "RestartController", choice: { voter: 1 } }]), ...enabledOf(healing, state)]
     .filter(({ action }) => /^Restart(Broker|Server|Controller)$/.test(action))

@@ -1,4 +1,4 @@
-import { withRulesOf } from "../../../driver/release.ts"
+import { withReleaseRules } from "../../../driver/release.ts"
 import { isObject, sameData } from "../../../engine/data.ts"
 import type { Property } from "../../../engine/index.ts"
 import { plainConfig } from "../../../formats/spec/plain-config.ts"
@@ -94,7 +94,7 @@ function configIn(trace: Trace, release: string): KafkaConfig {
     if (value !== undefined) written = withValue(written, path, value)
   }
   const config = plainConfig(trace.system.config).parse(written) as KafkaConfig
-  return withRulesOf({ profiles: { kafka: release }, metadata: { kind: modeIn(config) } }, config)
+  return withReleaseRules({ profiles: { kafka: release }, metadata: { kind: modeIn(config) } }, config)
 }
 
 function departures(inTrace: unknown, inCluster: unknown, id = ""): readonly Departure[] {

@@ -1,7 +1,7 @@
 import { runFairly } from "../../../engine/healing.ts"
 import { type EnabledStep, initialState, type Model, type Step } from "../../../engine/index.ts"
 import { findStep, isEnabled, take } from "../../../engine/walk.ts"
-import { ends } from "../../../model/network/state.ts"
+import { splitLink } from "../../../model/network/state.ts"
 import type { ElectionResult } from "../../../model/zookeeper/ensemble.ts"
 import {
   isServing,
@@ -83,7 +83,7 @@ const restart = ({ seat, isEphemeral }: Server, losesDisk = isEphemeral): Step =
   choice: { server: seat },
 })
 
-const linksIn = ({ state }: Run): readonly ReturnType<typeof ends>[] => Object.keys(state.links).map(ends)
+const linksIn = ({ state }: Run): readonly ReturnType<typeof splitLink>[] => Object.keys(state.links).map(splitLink)
 
 function stepsFor(run: Run, { does, servers, losesDisk }: Incident): readonly Step[] {
   if (does === "comeBack") return servers.filter((one) => !one.cannotRejoin).map((one) => restart(one, losesDisk))

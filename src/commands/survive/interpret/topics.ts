@@ -1,4 +1,4 @@
-import { type Profiles, uncleanByDefault } from "../../../driver/release.ts"
+import { isUncleanByDefault, type ReleaseProfiles } from "../../../driver/release.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { cached, groupedBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
@@ -36,7 +36,7 @@ const transactionsName = "__transaction_state"
 export interface Around extends Servers {
   readonly parts: Parts
   readonly given: Given
-  readonly profiles: Profiles | undefined
+  readonly profiles: ReleaseProfiles | undefined
   /** Without files it is the default cluster, whose topics have as many replicas as fit, up to three. */
   readonly hasFiles: boolean
 }
@@ -79,7 +79,7 @@ export function topicsOf(
   const minimum = (): number =>
     ofBrokers(defaultMinimum, hasFiles ? 1 : Math.min(2, given.replicationFactor ?? usual), deciders)
   // With KRaft, the controller elects leaders by its own setting.
-  const unclean = (): boolean => ofBrokers(defaultUnclean, uncleanByDefault(profiles ?? {}, metadata), nodes)
+  const unclean = (): boolean => ofBrokers(defaultUnclean, isUncleanByDefault(profiles ?? {}, metadata), nodes)
   const listed = merged(parts.topics)
   const isPlaced = fitsPlacement(around, findings)
   const topicOf = (topic: Listed, standard: Standards, options: Given): Topic => {

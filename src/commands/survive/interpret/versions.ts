@@ -1,5 +1,5 @@
-import type { Profiles } from "../../../driver/release.ts"
-import { profileOf } from "../../../driver/release.ts"
+import type { ReleaseProfiles } from "../../../driver/release.ts"
+import { findReleaseProfile } from "../../../driver/release.ts"
 import { releaseNamed } from "../../../formats/spec/release-names.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../support/errors.ts"
@@ -24,7 +24,12 @@ export const releaseOf = (parts: Parts, given: Given): string | undefined =>
 export const zooKeeperReleaseOf = ({ ensembles }: Parts): string | undefined => versionsOf(ensembles.flat())[0]?.value
 
 /** The versions whose rules apply, with what there is to say of them. */
-export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, findings: Findings): Profiles | undefined {
+export function profilesFrom(
+  parts: Parts,
+  given: Given,
+  { kind }: Metadata,
+  findings: Findings,
+): ReleaseProfiles | undefined {
   const system = kind === "kraft" ? "kraft" : "cluster"
   // The last release that refuses all writes if the minimum is above the copies.
   const release = given.kafka ?? findings.lean(["release"], { worst: "3.6" })
@@ -35,7 +40,7 @@ export function profilesFrom(parts: Parts, given: Given, { kind }: Metadata, fin
 }
 
 function ofOption(release: string, system: "cluster" | "kraft"): string {
-  const found = profileOf(system, release)
+  const found = findReleaseProfile(system, release)
   if (typeof found === "string") throw new QuorateError("USAGE", `--kafka: ${found}`)
   return found.profile.name
 }
@@ -53,9 +58,9 @@ function oldest(
   const { value } = version
   const name = system === "zookeeper" ? "ZooKeeper" : "Kafka"
   const note = (says: string): void => findings.note(version, `${name} ${value}: ${says}`)
-  const own = profileOf(system, version.behavesAs ?? value)
+  const own = findReleaseProfile(system, version.behavesAs ?? value)
   const isOlder = typeof own === "string" && compareVersions(value, earliest[system]) < 0
-  const found = isOlder ? profileOf(system, earliest[system]) : own
+  const found = isOlder ? findReleaseProfile(system, earliest[system]) : own
   if (typeof found === "string") {
     note(
       `${system === "cluster" ? "Kafka 4 has no ZooKeeper, so this cannot start" : found}. The latest behaviour is assumed`,

@@ -1,4 +1,4 @@
-import type { Driver, Situation, Trail } from "../../../driver/driver.ts"
+import type { ClusterDriver, DriverState, StepHistory } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
 import type { ActionKind, EnabledStep, Model, Step, Summary } from "../../../engine/index.ts"
 import { take } from "../../../engine/walk.ts"
@@ -47,11 +47,11 @@ export interface Scene {
 /** The real brokers of a model's brokers 1, 2, …, and how the model was before an event. */
 interface Before {
   readonly replicas: readonly { readonly id: number }[]
-  readonly driver: Driver
-  readonly situation: Situation
+  readonly driver: ClusterDriver
+  readonly situation: DriverState
 }
 
-export function chapterOf({ replicas, driver, situation }: Before, after: Situation, event: string): Chapter {
+export function chapterOf({ replicas, driver, situation }: Before, after: DriverState, event: string): Chapter {
   const { leader, isr = [] } = storedPartition(driver, after.state) ?? {}
   const realId = (broker: number): number => replicas[broker - 1]?.id ?? broker
   return {
@@ -126,8 +126,8 @@ export function sceneOf<S extends object>(
   }
 }
 
-function trailsBetween(before: Trail | null, after: Trail | null): readonly Trail[] {
-  const trails: Trail[] = []
+function trailsBetween(before: StepHistory | null, after: StepHistory | null): readonly StepHistory[] {
+  const trails: StepHistory[] = []
   for (let trail = after; trail !== null && trail !== before; trail = trail.before) trails.unshift(trail)
   return trails
 }

@@ -1,17 +1,17 @@
 import { applyEvent } from "../../../driver/apply.ts"
-import type { Driver, Situation } from "../../../driver/driver.ts"
+import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
 import { type DataPlane, partitionName } from "../../../model/broker/index.ts"
 import { newTopic, partition } from "./one-partition.ts"
 
 /** What became of a record that a client has sent. */
 export interface Written {
-  readonly situation: Situation
+  readonly situation: DriverState
   readonly isAcknowledged: boolean
 }
 
 /** A client sends a record with acks=all, and the cluster settles. */
-export function write(driver: Driver, situation: Situation): Written {
+export function write(driver: ClusterDriver, situation: DriverState): Written {
   const sent = applyEvent(driver, situation, "Produce", { partition, acks: "all" })
   if (sent === undefined) return { situation, isAcknowledged: false }
   const after = settle(driver, sent)
@@ -21,13 +21,13 @@ export function write(driver: Driver, situation: Situation): Written {
 }
 
 /** Whether a consumer that starts from the beginning gets a record. */
-export function canRead(driver: Driver, situation: Situation): boolean {
+export function canRead(driver: ClusterDriver, situation: DriverState): boolean {
   const isRead = ({ history }: DataPlane): boolean => (history.consumed[partition]?.length ?? 0) > 0
   return isRead(settle(driver, situation, { until: isRead, reads: true }).state)
 }
 
 /** Whether a topic can be created, and its partition gets a leader. */
-export function canCreateTopic(driver: Driver, situation: Situation): boolean {
+export function canCreateTopic(driver: ClusterDriver, situation: DriverState): boolean {
   const requested = applyEvent(driver, situation, "CreateTopic", { topic: newTopic })
   if (requested === undefined) return false
   const created = partitionName(newTopic, 0)

@@ -1,5 +1,5 @@
-import { applyEvent, crash, type QuorumChange, startAgain, withCuts, withQuorum } from "../../../driver/apply.ts"
-import type { Driver, Situation } from "../../../driver/driver.ts"
+import { applyEvent, crash, type QuorumChange, restartBrokers, withCuts, withQuorum } from "../../../driver/apply.ts"
+import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { settle, settleWithClients } from "../../../driver/settle.ts"
 import { type BrokerId, brokerProcess, clientProcess, type DataPlane } from "../../../model/broker/index.ts"
 import { controllerProcess } from "../../../model/kraft/names.ts"
@@ -22,26 +22,26 @@ export interface Event {
 
 export type Deed = keyof typeof deeds
 
-type Effect = (driver: Driver, situation: Situation, event: Required<Event>) => Situation | undefined
+type Effect = (driver: ClusterDriver, situation: DriverState, event: Required<Event>) => DriverState | undefined
 
 /** How followers get records. */
 const copying = ["HandleFetch", "HandleFetchResponse", "RetryFetch"]
 
-const quorumAfter = (driver: Driver, situation: Situation, { quorum }: Required<Event>): Situation =>
+const quorumAfter = (driver: ClusterDriver, situation: DriverState, { quorum }: Required<Event>): DriverState =>
   withQuorum(driver, situation, quorum === "inside" ? "none" : quorum)
 
 function comeBack(
-  driver: Driver,
-  situation: Situation,
+  driver: ClusterDriver,
+  situation: DriverState,
   event: Required<Event>,
   lagging: readonly BrokerId[],
-): Situation {
-  const started = startAgain(driver, startAgain(driver, situation, event.emptied, "withoutDisk"), event.brokers)
+): DriverState {
+  const started = restartBrokers(driver, restartBrokers(driver, situation, event.emptied, "withoutDisk"), event.brokers)
   return settleWithClients(driver, { ...quorumAfter(driver, started, event), lagging })
 }
 
 /** With acks=1 the leader alone acknowledges a record. No follower has copied it yet. */
-function writeToLeader(driver: Driver, situation: Situation): Situation | undefined {
+function writeToLeader(driver: ClusterDriver, situation: DriverState): DriverState | undefined {
   const sent = applyEvent(driver, situation, "Produce", { partition, acks: "1" })
   const isAnswered = ({ clients }: DataPlane): boolean => clients[clientProcess(1)]?.pipeline.requests.length === 0
   return sent && settle(driver, sent, { without: copying, until: isAnswered })
@@ -114,21 +114,21 @@ const deeds = {
 
   /** All brokers stop in one moment, before their disks have the last record. Kafka leaves it to the system when to write. */
   losePower(driver, situation, { brokers, emptied }) {
-    const off = startAgain(driver, crash(driver, situation, brokers), emptied, "withoutDisk")
-    return settle(driver, startAgain(driver, off, brokers, "withoutTail"))
+    const off = restartBrokers(driver, crash(driver, situation, brokers), emptied, "withoutDisk")
+    return settle(driver, restartBrokers(driver, off, brokers, "withoutTail"))
   },
 } satisfies Readonly<Record<string, Effect>>
 
-const known = new WeakMap<Situation, Map<string, Situation | undefined>>()
+const known = new WeakMap<DriverState, Map<string, DriverState | undefined>>()
 
 /**
  * The cluster at rest after an event. Undefined if it cannot happen. Rows, timelines and partitions share many events, and each is
  * computed once.
  */
-export function following(driver: Driver, situation: Situation, event: Event): Situation | undefined {
+export function following(driver: ClusterDriver, situation: DriverState, event: Event): DriverState | undefined {
   const { does, brokers = [], emptied = [], servers = [], quorum = "none" } = event
   if (!does.startsWith("write") && brokers.length + servers.length === 0 && quorum === "none") return situation
-  const events = cached(known, situation, () => new Map<string, Situation | undefined>())
+  const events = cached(known, situation, () => new Map<string, DriverState | undefined>())
   const effect: Effect = deeds[does]
   return cached(events, `${does} ${brokers} ${emptied} ${servers} ${quorum}`, () =>
     effect(driver, situation, { does, brokers, emptied, servers, quorum }),

@@ -1,5 +1,5 @@
-import { type Driver, newDriver } from "../../../driver/driver.ts"
-import { withRulesOf } from "../../../driver/release.ts"
+import { type ClusterDriver, newDriver } from "../../../driver/driver.ts"
+import { withReleaseRules } from "../../../driver/release.ts"
 import { kraftCluster, kraftClusterConfig, metadataInLog, noKraftBudgets } from "../../../model/kraft/index.ts"
 import { clusterConfig, cluster as clusterModel, metadataInZooKeeper, noBudgets } from "../../../model/zk-mode/index.ts"
 import { cached } from "../../../support/collections.ts"
@@ -25,10 +25,10 @@ const anything = {
   cuts: plenty,
 }
 
-const drivers = new Map<string, Driver>()
+const drivers = new Map<string, ClusterDriver>()
 
 /** The model of one partition at rest, in which broker 1 leads and anything may happen. Equal settings share one. */
-export function driverOf(modelled: Modelled): Driver {
+export function driverOf(modelled: Modelled): ClusterDriver {
   const { replicationFactor, minInsyncReplicas, uncleanElection, metadata, profiles } = modelled
   const quorum = metadata.kind === "kraft" ? null : metadata
   const key = JSON.stringify([replicationFactor, minInsyncReplicas, uncleanElection, quorum, profiles])
@@ -36,7 +36,7 @@ export function driverOf(modelled: Modelled): Driver {
 }
 
 /** The same with a list of what may happen, and how often. */
-export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string, number>>): Driver {
+export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string, number>>): ClusterDriver {
   const { metadata, uncleanElection, replicationFactor } = modelled
   const minInsyncReplicas = Math.min(modelled.minInsyncReplicas, modelledMost)
   const topic = { partitions: 1, replicationFactor, minInsyncReplicas }
@@ -50,7 +50,7 @@ export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string,
   if (metadata.kind === "kraft") {
     const ofKraft = { ...noKraftBudgets, ...(allowed ?? { ...anything, controllerFailovers: plenty }) }
     const config = kraftClusterConfig.parse({ ...common, budgets: ofKraft, prompt: ["clients", "checkpoints"] })
-    return newDriver(modelled, withRulesOf(modelled, config), kraftCluster, metadataInLog)
+    return newDriver(modelled, withReleaseRules(modelled, config), kraftCluster, metadataInLog)
   }
   const { kind: _, ...zookeeper } = metadata
   const ofZooKeeper = { ...noBudgets, ...(allowed ?? { ...anything, serverCrashes: plenty }) }
@@ -60,5 +60,5 @@ export function driverWith(modelled: Modelled, allowed?: Readonly<Record<string,
     budgets: ofZooKeeper,
     prompt: ["clients", "zookeeper", "control", "checkpoints"],
   })
-  return newDriver(modelled, withRulesOf(modelled, config), clusterModel, metadataInZooKeeper)
+  return newDriver(modelled, withReleaseRules(modelled, config), clusterModel, metadataInZooKeeper)
 }

@@ -1,5 +1,5 @@
-import { startAgain, withQuorum } from "../../../driver/apply.ts"
-import type { Driver, Situation } from "../../../driver/driver.ts"
+import { restartBrokers, withQuorum } from "../../../driver/apply.ts"
+import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import { settle } from "../../../driver/settle.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { cached } from "../../../support/collections.ts"
@@ -23,11 +23,11 @@ export interface Fate {
 }
 
 /** Tries out what still works. Of the brokers that are down, some come back with an empty disk. */
-export function fateIn(driver: Driver, situation: Situation, emptied: readonly number[] = []): Fate {
+export function fateIn(driver: ClusterDriver, situation: DriverState, emptied: readonly number[] = []): Fate {
   const written = write(driver, situation)
   const last = acknowledgedRecords(written.situation).at(-1)
-  const heal = (): Situation => {
-    const back = startAgain(driver, { ...written.situation, lagging: [] }, emptied, "withoutDisk")
+  const heal = (): DriverState => {
+    const back = restartBrokers(driver, { ...written.situation, lagging: [] }, emptied, "withoutDisk")
     return settle(driver, withQuorum(driver, back, back.hasQuorum ? "none" : "back"), { heals: true })
   }
   // The whole ISR has the log of a leader that still acknowledges, and those who come back copy that log.
@@ -40,7 +40,7 @@ export function fateIn(driver: Driver, situation: Situation, emptied: readonly n
   }
 }
 
-const fates = new WeakMap<Situation, Map<string, Fate>>()
+const fates = new WeakMap<DriverState, Map<string, Fate>>()
 
 /** What still works for the partition of a run. */
 export function fateOf(run: Run): Fate {
@@ -71,7 +71,7 @@ export function byHarm(one: Fate, other: Fate): number {
 /** A topic that is created while brokers are down has a short ISR, and may reject acks=all. */
 export type Creation = "refused" | "unwritable" | "writable"
 
-const creations = new WeakMap<Situation, Creation>()
+const creations = new WeakMap<DriverState, Creation>()
 
 /**
  * Whether a topic with some settings can be created at the end of a run. A client needs a broker that reaches the quorum. The new

@@ -1,21 +1,21 @@
-import type { Driver, Situation } from "../../../driver/driver.ts"
-import { type BrokerId, type DataPlane, replicaName, type Stored } from "../../../model/broker/index.ts"
+import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
+import { type BrokerId, type CommittedPartition, type DataPlane, replicaName } from "../../../model/broker/index.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
 import { partition } from "./one-partition.ts"
 
 /** The leader and the ISR of the partition, as the cluster has stored them. */
-export const storedPartition = (driver: Driver, state: DataPlane): Stored | undefined =>
+export const storedPartition = (driver: ClusterDriver, state: DataPlane): CommittedPartition | undefined =>
   driver.metadata(state).partitions.find((stored) => stored.partition === partition)
 
 const has = (state: DataPlane, broker: BrokerId, record: number): boolean =>
   state.replicas[replicaName(broker, partition)]?.log.some((entry) => entry?.value === record) === true
 
 /** The living brokers that have a record, by its number. */
-export const holdersOf = ({ brokers }: Driver, state: DataPlane, record: number): readonly BrokerId[] =>
+export const holdersOf = ({ brokers }: ClusterDriver, state: DataPlane, record: number): readonly BrokerId[] =>
   brokers.filter((broker) => isUp(state, broker) && has(state, broker, record))
 
 /** The numbers of all acknowledged records, whatever their acks. */
-export const acknowledgedRecords = ({ state, early }: Situation): readonly number[] => [
+export const acknowledgedRecords = ({ state, early }: DriverState): readonly number[] => [
   ...(state.history.acknowledged[partition]?.map(({ value }) => value) ?? []),
   ...early,
 ]
@@ -24,7 +24,7 @@ export const acknowledgedRecords = ({ state, early }: Situation): readonly numbe
  * An acknowledged record that the leader does not have. While the partition has no living leader, nothing is decided: the record
  * may come back with a broker.
  */
-export function lostRecord(driver: Driver, situation: Situation): number | undefined {
+export function lostRecord(driver: ClusterDriver, situation: DriverState): number | undefined {
   const { state } = situation
   const leader = storedPartition(driver, state)?.leader ?? null
   if (leader === null || !isUp(state, leader)) return undefined

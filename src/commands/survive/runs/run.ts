@@ -1,4 +1,4 @@
-import type { Driver, Situation } from "../../../driver/driver.ts"
+import type { ClusterDriver, DriverState } from "../../../driver/driver.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { isQuorumIn, type Layout, type Server, votersOf } from "../layout.ts"
 import type { Placement } from "../placements.ts"
@@ -21,8 +21,8 @@ export interface Run {
   readonly replicas: readonly Server[]
   /** Where the partition was before the first incident. */
   readonly placement: Placement
-  readonly driver: Driver
-  readonly situation: Situation
+  readonly driver: ClusterDriver
+  readonly situation: DriverState
   readonly down: readonly Server[]
   /** They run, and reach only each other. */
   readonly cutOff: readonly Server[]

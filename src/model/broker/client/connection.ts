@@ -7,7 +7,7 @@ import { isServing } from "../liveness.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import { hasTooFewInSync } from "../replica/append.ts"
 import { mayAdvance } from "../replica/high-watermark.ts"
-import type { Batch, BrokerId, DataPlane, Outstanding } from "../state.ts"
+import type { BrokerId, DataPlane, OutstandingRequest, ProducerBatch } from "../state.ts"
 import { addRequest } from "./pipeline.ts"
 import type { ProduceRequest, SentRecord } from "./state.ts"
 
@@ -55,7 +55,7 @@ export function closeConnection(draft: Draft<DataPlane>, name: ProcessName, brok
 }
 
 /** Whether a produce request waits at its leader for a high watermark that can still advance. */
-export function mayStillBeAcknowledged(kafka: Kafka, state: Visible<DataPlane>, request: Outstanding): boolean {
+export function mayStillBeAcknowledged(kafka: Kafka, state: Visible<DataPlane>, request: OutstandingRequest): boolean {
   if (request.kind !== "Produce") return false
   const { broker, partition, value } = request
   const leadership = state.replicas[replicaName(broker, partition)]?.leadership
@@ -68,7 +68,7 @@ export function wouldAccept(
   kafka: Kafka,
   state: Visible<DataPlane>,
   broker: BrokerId,
-  { partition, acks }: Batch,
+  { partition, acks }: ProducerBatch,
 ): boolean {
   const leadership = state.replicas[replicaName(broker, partition)]?.leadership
   return !leadership || !hasTooFewInSync(kafka, state, broker, partition, acks, leadership.isr.length)

@@ -4,11 +4,11 @@ import { send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
 import { endOffsetForEpoch, epochsWith } from "../decisions/leader-epochs.ts"
-import type { EpochEnd } from "../messages.ts"
+import type { EpochEndOffset } from "../messages.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import { logEnd } from "../replica/log.ts"
 import { latestOffset, leadingReplica } from "../replica/serve-consumer.ts"
-import type { BrokerId, Client, DataPlane, Metadata, PartitionMetadata, PartitionName } from "../state.ts"
+import type { BrokerId, CachedMetadata, CachedPartition, DataPlane, KafkaClientState, PartitionName } from "../state.ts"
 import { canReach } from "./connection.ts"
 
 /**
@@ -17,7 +17,7 @@ import { canReach } from "./connection.ts"
  */
 export const needsPosition = (
   { behaviour }: Kafka,
-  { positions }: Pick<Client, "positions">,
+  { positions }: Pick<KafkaClientState, "positions">,
   partition: PartitionName,
 ): boolean => behaviour.offsetReset === "latest" && positions[partition] === undefined
 
@@ -28,7 +28,7 @@ export function findsLatestOffset(
   name: ProcessName,
   partition: PartitionName,
 ): boolean {
-  const known = reachableLeader(state, name, partition)
+  const known = findReachableLeader(state, name, partition)
   const replica = known && state.replicas[replicaName(known.leader, partition)]
   if (replica == null) return false
   const result = latestOffset(kafka, replica, known?.leaderEpoch ?? 0)
@@ -38,7 +38,7 @@ export function findsLatestOffset(
 /** Asks the leader that a consumer knows for its latest offset. */
 export function requestLatestOffset(draft: Draft<DataPlane>, name: ProcessName, partition: PartitionName): void {
   const consumer = draft.clients[name]
-  const known = reachableLeader(draft, name, partition)
+  const known = findReachableLeader(draft, name, partition)
   if (!consumer || known === null) return
   const { leader, leaderEpoch } = known
   consumer.outstanding.consumer = { kind: "ListOffsets", broker: leader, partition }
@@ -46,13 +46,13 @@ export function requestLatestOffset(draft: Draft<DataPlane>, name: ProcessName, 
 }
 
 /** The next offset that a consumer reads. */
-export const positionOf = ({ positions }: Pick<Client, "positions">, partition: PartitionName): number =>
+export const positionOf = ({ positions }: Pick<KafkaClientState, "positions">, partition: PartitionName): number =>
   positions[partition] ?? 0
 
-type KnownLeader = PartitionMetadata & { readonly leader: BrokerId }
+type KnownLeader = CachedPartition & { readonly leader: BrokerId }
 
 /** The leader that a client knows for a partition, if the client can send it a request now. */
-export function reachableLeader(
+export function findReachableLeader(
   state: Visible<DataPlane>,
   name: ProcessName,
   partition: PartitionName,
@@ -66,7 +66,11 @@ export function reachableLeader(
  * else the leader. A failed fetch makes the consumer forget the follower (AbstractFetch.selectReadReplica,
  * handleFetchFailure).
  */
-export function readReplica(state: Visible<DataPlane>, name: ProcessName, partition: PartitionName): BrokerId | null {
+export function selectReadReplica(
+  state: Visible<DataPlane>,
+  name: ProcessName,
+  partition: PartitionName,
+): BrokerId | null {
   const client = state.clients[name]
   const preferred = client?.preferred[partition]
   if (preferred !== undefined && client?.metadata?.brokers.includes(preferred) && canReach(state, name, preferred))
@@ -109,12 +113,12 @@ export function wouldFindTruncation(
  */
 export function completeValidation(
   kafka: Kafka,
-  client: Draft<Client>,
+  client: Draft<KafkaClientState>,
   partition: PartitionName,
-  end: EpochEnd | null,
+  end: EpochEndOffset | null,
 ): void {
-  if (end === null && mistakesUndefinedOffset(kafka)) seekToUndefinedOffset(client, partition)
-  else if (end === null || resetsAtOlderEpoch(kafka, client, partition, end)) startOver(kafka, client, partition, 0)
+  if (end === null && seeksToUndefinedOffset(kafka)) seekToUndefinedOffset(client, partition)
+  else if (end === null || resetsAtOlderEpoch(kafka, client, partition, end)) resetOffset(kafka, client, partition, 0)
   else if (end.endOffset < positionOf(client, partition)) {
     client.positions[partition] = end.endOffset
     client.lastEpochs[partition] = end.epoch
@@ -122,7 +126,12 @@ export function completeValidation(
 }
 
 /** Gives up a position. The consumer continues where auto.offset.reset says. */
-export function startOver(kafka: Kafka, client: Draft<Client>, partition: PartitionName, earliest: number): void {
+export function resetOffset(
+  kafka: Kafka,
+  client: Draft<KafkaClientState>,
+  partition: PartitionName,
+  earliest: number,
+): void {
   if (kafka.behaviour.offsetReset === "earliest") client.positions[partition] = earliest
   else delete client.positions[partition]
   delete client.lastEpochs[partition]
@@ -132,7 +141,7 @@ export function startOver(kafka: Kafka, client: Draft<Client>, partition: Partit
  * A consumer forgets the follower to read from when the leader that named it changes
  * (SubscriptionState.maybeValidatePosition).
  */
-export function forgetPreferred(client: Draft<Client>, metadata: Metadata): void {
+export function forgetPreferred(client: Draft<KafkaClientState>, metadata: CachedMetadata): void {
   for (const partition of Object.keys(client.preferred)) {
     const before = client.metadata?.partitions[partition]
     const after = metadata.partitions[partition]
@@ -142,7 +151,11 @@ export function forgetPreferred(client: Draft<Client>, metadata: Metadata): void
 }
 
 /** Whether a consumer looks for a follower that the leader has named and its metadata lacks, and a broker knows that follower. */
-export const findsFollower = (kafka: Kafka, client: Client, known: Pick<Metadata, "brokers">): boolean =>
+export const findsFollower = (
+  kafka: Kafka,
+  client: KafkaClientState,
+  known: Pick<CachedMetadata, "brokers">,
+): boolean =>
   kafka.behaviour.consumerReplica === "follower" &&
   !waitsForUnknownFollower(kafka) &&
   Object.values(client.preferred).some((one) => !client.metadata?.brokers.includes(one) && known.brokers.includes(one))
@@ -153,9 +166,9 @@ export const findsFollower = (kafka: Kafka, client: Client, known: Pick<Metadata
  */
 export const resetsAtOlderEpoch = (
   { behaviour }: Kafka,
-  client: Pick<Client, "positions" | "lastEpochs">,
+  client: Pick<KafkaClientState, "positions" | "lastEpochs">,
   partition: PartitionName,
-  end: EpochEnd | null,
+  end: EpochEndOffset | null,
 ): boolean =>
   end !== null &&
   end.epoch < (client.lastEpochs[partition] ?? -1) &&
@@ -169,9 +182,9 @@ export const skipsValidation = ({ behaviour }: Kafka): boolean => behaviour.cons
 const waitsForUnknownFollower = ({ behaviour }: Kafka): boolean => behaviour.unknownFollower === "waits"
 
 /** Before KAFKA-9840 a consumer took the −1 in the response for the offset at which the logs diverge. */
-const mistakesUndefinedOffset = ({ behaviour }: Kafka): boolean => behaviour.undefinedEpochEnd === "seeks"
+const seeksToUndefinedOffset = ({ behaviour }: Kafka): boolean => behaviour.undefinedEpochEnd === "seeks"
 
-function seekToUndefinedOffset(client: Draft<Client>, partition: PartitionName): void {
+function seekToUndefinedOffset(client: Draft<KafkaClientState>, partition: PartitionName): void {
   client.positions[partition] = -1
   delete client.lastEpochs[partition]
 }

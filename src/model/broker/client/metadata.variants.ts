@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { Kafka } from "../config.ts"
-import type { Client, Metadata, PartitionMetadata } from "../state.ts"
+import type { CachedMetadata, CachedPartition, KafkaClientState } from "../state.ts"
 
 /** Before KIP-320 clients did not compare leader epochs. */
 export const ignoresEpochs = ({ behaviour }: Kafka): boolean => behaviour.metadataEpoch === "ignored"
@@ -13,14 +13,14 @@ const usesTopicIds = ({ topicIds, clientTopicIds }: Kafka["behaviour"]): boolean
 const forgottenId = 0
 
 /** Without the id, a client cannot tell two topics of one name apart. */
-export const ignoresTopicId = ({ behaviour }: Kafka, known: PartitionMetadata): boolean =>
+export const ignoresTopicId = ({ behaviour }: Kafka, known: CachedPartition): boolean =>
   !usesTopicIds(behaviour) || known.topicId === forgottenId
 
 /**
  * What a client remembers of partitions that a response does not mention: their last leader epochs. With topic ids this does not
  * matter, because it then accepts the next response in any case (Metadata.updateLatestMetadata; KAFKA-13488).
  */
-export function epochsOfUnmentioned({ behaviour }: Kafka, known: Metadata | null): Metadata["partitions"] {
+export function epochsOfUnmentioned({ behaviour }: Kafka, known: CachedMetadata | null): CachedMetadata["partitions"] {
   const { metadataEpoch, lastSeenEpoch } = behaviour
   const isCompared = lastSeenEpoch === "always" || (lastSeenEpoch === "unlessNewId" && !usesTopicIds(behaviour))
   if (known === null || metadataEpoch === "ignored" || !isCompared) return {}
@@ -35,13 +35,15 @@ export function epochsOfUnmentioned({ behaviour }: Kafka, known: Metadata | null
 /** A client failed if it kept a leader from an earlier response, and this response did not list that broker (KAFKA-9261). */
 export function throwsForUnlistedLeader(
   kafka: Kafka,
-  client: Draft<Client>,
-  merged: Metadata,
-  answer: Metadata,
+  client: Draft<KafkaClientState>,
+  merged: CachedMetadata,
+  response: CachedMetadata,
 ): boolean {
   const unlisted = Object.entries(merged.partitions).find(
     ([partition, { leader, leaderEpoch }]) =>
-      leader !== null && leaderEpoch !== answer.partitions[partition]?.leaderEpoch && !answer.brokers.includes(leader),
+      leader !== null &&
+      leaderEpoch !== response.partitions[partition]?.leaderEpoch &&
+      !response.brokers.includes(leader),
   )
   if (unlisted === undefined || kafka.behaviour.unlistedLeader !== "throws") return false
   client.failure = { partition: unlisted[0], error: "NullPointerException" }

@@ -1,18 +1,20 @@
 import { type Action, current, type Model } from "../../../engine/index.ts"
 import { clientProcess } from "../names.ts"
-import type { Batch, Client, Outstanding } from "./state.ts"
+import type { KafkaClientState, OutstandingRequest, ProducerBatch } from "./state.ts"
 
 /** What programs read of a client before `pipeline` held all of its work. The rules use none of it. */
-export interface OlderFields {
+export interface DeprecatedClientFields {
   /** @deprecated Read `pipeline.batches`. */
-  readonly batch: Batch | null
+  readonly batch: ProducerBatch | null
   /** @deprecated Read `pipeline.batches` and `pipeline.requests`. */
-  readonly sending?: Readonly<Record<string, { readonly batch: Batch | null; readonly request: Outstanding | null }>>
+  readonly sending?: Readonly<
+    Record<string, { readonly batch: ProducerBatch | null; readonly request: OutstandingRequest | null }>
+  >
 }
 
-type WithClients<C = Client> = { readonly clients: Readonly<Record<string, C>> }
+type WithClients<C = KafkaClientState> = { readonly clients: Readonly<Record<string, C>> }
 
-export type WithOlderFields<S> = Omit<S, "clients"> & WithClients<Client & OlderFields>
+export type WithOlderFields<S> = Omit<S, "clients"> & WithClients<KafkaClientState & DeprecatedClientFields>
 
 /** The model with these fields in its clients. They follow from the others, so it has as many states. */
 export function withOlderFields<S extends WithClients>(
@@ -24,7 +26,10 @@ export function withOlderFields<S extends WithClients>(
   return { ...model, initial: { ...model.initial, clients: Object.fromEntries(clients) } } as never
 }
 
-function olderFieldsOf({ pipeline: { batches, requests }, sending }: Client & Partial<OlderFields>): OlderFields {
+function deriveOlderFields({
+  pipeline: { batches, requests },
+  sending,
+}: KafkaClientState & Partial<DeprecatedClientFields>): DeprecatedClientFields {
   if (sending === undefined) return { batch: batches[0] ?? null }
   const entries = [...batches, ...requests].map(({ partition }) => {
     const isOwn = (one: { readonly partition: string }): boolean => one.partition === partition
@@ -44,7 +49,7 @@ const producing = [
 ]
 
 /** The action also updates these fields, in the clients that have them. */
-export const keepingOlderFields = <S extends WithClients>(action: Action<S>): Action<S> =>
+export const keepOlderFields = <S extends WithClients>(action: Action<S>): Action<S> =>
   !producing.includes(action.name)
     ? action
     : {
@@ -52,6 +57,7 @@ export const keepingOlderFields = <S extends WithClients>(action: Action<S>): Ac
         effect(draft, choice) {
           action.effect(draft, choice)
           const client = (draft as WithClients).clients[clientProcess((choice as { readonly client: number }).client)]
-          if (client !== undefined && "batch" in client) Object.assign(client, olderFieldsOf(current(client as Client)))
+          if (client !== undefined && "batch" in client)
+            Object.assign(client, deriveOlderFields(current(client as KafkaClientState)))
         },
       }

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import type { Kafka } from "../config.ts"
-import type { Batch, BrokerId, Client, PartitionName } from "../state.ts"
-import type { Pipeline, ProduceRequest } from "./state.ts"
+import type { BrokerId, KafkaClientState, PartitionName, ProducerBatch } from "../state.ts"
+import type { ProduceRequest, ProducerPipeline } from "./state.ts"
 
 /** Whether a producer can have several requests in flight for one partition. */
 export const isPipelined = ({ behaviour }: Kafka): boolean =>
@@ -11,15 +11,17 @@ export const isPipelined = ({ behaviour }: Kafka): boolean =>
 export const hasOneRequest = ({ behaviour }: Kafka): boolean => behaviour.produceRequests === 1
 
 /** The requests on the connection to a broker. */
-export const requestsTo = ({ requests }: Pipeline, broker: BrokerId): readonly ProduceRequest[] =>
+export const requestsTo = ({ requests }: ProducerPipeline, broker: BrokerId): readonly ProduceRequest[] =>
   requests.filter((request) => request.broker === broker)
 
 /** The batches of a partition, in the order in which the producer would repeat them. */
-export const batchesOf = <B extends Batch>({ batches }: { batches: readonly B[] }, partition: PartitionName): B[] =>
-  batches.filter((batch) => batch.partition === partition)
+export const batchesOf = <B extends ProducerBatch>(
+  { batches }: { batches: readonly B[] },
+  partition: PartitionName,
+): B[] => batches.filter((batch) => batch.partition === partition)
 
 /** Whether the request of a batch waits for its response. */
-const isUnderWay = ({ requests }: Pipeline, { value }: Batch): boolean =>
+const isInFlight = ({ requests }: ProducerPipeline, { value }: ProducerBatch): boolean =>
   requests.some((request) => request.value === value)
 
 /**
@@ -27,27 +29,30 @@ const isUnderWay = ({ requests }: Pipeline, { value }: Batch): boolean =>
  * (RecordAccumulator.shouldStopDrainBatchesForPartition). Without `pipelining` it also waits until its partition has no
  * unfinished record, and fewer than `produceRequests` partitions have one.
  */
-export function mayFollow(kafka: Kafka, client: Client, partition: PartitionName): boolean {
+export function mayFollow(kafka: Kafka, client: KafkaClientState, partition: PartitionName): boolean {
   const { pipeline } = client
   if (isPipelined(kafka))
     return batchesOf(pipeline, partition).every(
-      (batch) => isUnderWay(pipeline, batch) && (batch.stamp === null || batch.stamp.epoch === client.numbering.epoch),
+      (batch) => isInFlight(pipeline, batch) && (batch.stamp === null || batch.stamp.epoch === client.numbering.epoch),
     )
   const busy = new Set([...pipeline.batches, ...pipeline.requests].map((one) => one.partition))
   return !busy.has(partition) && busy.size < kafka.behaviour.produceRequests
 }
 
 /** The batch to send again, of one partition or of any. An idempotent producer repeats only its oldest batch. */
-export const nextRetry = (pipeline: Pipeline, partition: PartitionName | undefined): Batch | undefined =>
+export const findNextRetry = (
+  pipeline: ProducerPipeline,
+  partition: PartitionName | undefined,
+): ProducerBatch | undefined =>
   (partition === undefined ? pipeline.batches : batchesOf(pipeline, partition)).find(
-    (batch, at) => !isUnderWay(pipeline, batch) && (batch.stamp === null || at === 0),
+    (batch, at) => !isInFlight(pipeline, batch) && (batch.stamp === null || at === 0),
   )
 
 /**
  * Notes a request that was sent. With `pipelining` a connection keeps its requests in order. Without it their order has
  * no effect, so they are sorted, which leaves fewer states to search.
  */
-export function addRequest(kafka: Kafka, pipeline: Draft<Pipeline>, request: ProduceRequest): void {
+export function addRequest(kafka: Kafka, pipeline: Draft<ProducerPipeline>, request: ProduceRequest): void {
   pipeline.requests.push(request)
   if (!isPipelined(kafka)) pipeline.requests.sort((a, b) => a.value - b.value)
 }
@@ -56,7 +61,7 @@ export function addRequest(kafka: Kafka, pipeline: Draft<Pipeline>, request: Pro
  * Ends a request. With `pipelining`, a batch without a sequence number goes to the front of the queue
  * (RecordAccumulator.reenqueue).
  */
-export function endRequest(kafka: Kafka, pipeline: Draft<Pipeline>, value: number): void {
+export function endRequest(kafka: Kafka, pipeline: Draft<ProducerPipeline>, value: number): void {
   pipeline.requests = pipeline.requests.filter((request) => request.value !== value)
   const batch = pipeline.batches.find((one) => one.value === value)
   if (isPipelined(kafka) && batch?.stamp === null)

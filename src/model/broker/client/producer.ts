@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
-import type { Acks, ClientMessage, ProduceError } from "../messages.ts"
-import type { Batch, Client, Metadata, PartitionName, ProducerStamp } from "../state.ts"
+import type { AcksSetting, ClientMessage, ProduceError } from "../messages.ts"
+import type { CachedMetadata, KafkaClientState, PartitionName, ProducerBatch, ProducerStamp } from "../state.ts"
 import { batchesOf, isPipelined } from "./pipeline.ts"
 import type { SentRecord } from "./state.ts"
 
@@ -14,7 +14,7 @@ import type { SentRecord } from "./state.ts"
  */
 export function completeBatch(
   kafka: Kafka,
-  client: Draft<Client>,
+  client: Draft<KafkaClientState>,
   { partition, value, error }: Extract<ClientMessage, { kind: "ProduceResponse" }>,
 ): void {
   const batches = batchesOf(client.pipeline, partition)
@@ -37,7 +37,7 @@ export function completeBatch(
 const isGap = (error: ProduceError): boolean =>
   error === "OUT_OF_ORDER_SEQUENCE_NUMBER" || error === "UNKNOWN_PRODUCER_ID"
 
-function removeBatch({ pipeline }: Draft<Client>, { value }: Batch): void {
+function removeBatch({ pipeline }: Draft<KafkaClientState>, { value }: ProducerBatch): void {
   pipeline.batches = pipeline.batches.filter((batch) => batch.value !== value)
 }
 
@@ -45,7 +45,7 @@ function removeBatch({ pipeline }: Draft<Client>, { value }: Batch): void {
  * A producer raises its epoch itself, without a request to a broker, and numbers the batches of one partition from 0
  * (TransactionManager.bumpIdempotentProducerEpoch, TxnPartitionEntry.startSequencesAtBeginning).
  */
-function startNewEpoch(client: Draft<Client>, partition: PartitionName): void {
+function startNewEpoch(client: Draft<KafkaClientState>, partition: PartitionName): void {
   client.numbering.epoch += 1
   client.numbering.partitions[partition] = { epoch: client.numbering.epoch, next: 0 }
   for (const batch of batchesOf(client.pipeline, partition)) {
@@ -54,7 +54,7 @@ function startNewEpoch(client: Draft<Client>, partition: PartitionName): void {
   }
 }
 
-function renumber(client: Draft<Client>, batch: Draft<Batch>): void {
+function renumber(client: Draft<KafkaClientState>, batch: Draft<ProducerBatch>): void {
   if (batch.stamp === null) return
   batch.stamp = nextStamp(client, batch.stamp.id, batch.partition)
   delete batch.isOvertaken
@@ -64,7 +64,7 @@ function renumber(client: Draft<Client>, batch: Draft<Batch>): void {
  * The stamp of the next record in a partition. The first record after the producer epoch has changed gets number 0
  * (TransactionManager.maybeUpdateProducerIdAndEpoch).
  */
-function nextStamp(client: Draft<Client>, id: ProcessName, partition: PartitionName): ProducerStamp {
+function nextStamp(client: Draft<KafkaClientState>, id: ProcessName, partition: PartitionName): ProducerStamp {
   const { epoch, partitions } = client.numbering
   const known = partitions[partition]
   const sequence = known?.epoch === epoch ? known.next : 0
@@ -76,13 +76,18 @@ function nextStamp(client: Draft<Client>, id: ProcessName, partition: PartitionN
  * The acks that a producer can use in this scenario. An idempotent producer needs acks=all
  * (ProducerConfig.postProcessAndValidateIdempotenceConfigs).
  */
-export const allowedAcks = ({ behaviour }: Kafka): readonly Acks[] =>
+export const allowedAcks = ({ behaviour }: Kafka): readonly AcksSetting[] =>
   behaviour.producer === "idempotent"
     ? ["all"]
     : (["all", "1", "0"] as const).filter((acks) => behaviour.acks.includes(acks))
 
 /** A producer that retries keeps a new record as a batch. An idempotent one also numbers it. Returns what it sends. */
-export function addRecord(kafka: Kafka, client: Draft<Client>, name: ProcessName, record: SentRecord): SentRecord {
+export function addRecord(
+  kafka: Kafka,
+  client: Draft<KafkaClientState>,
+  name: ProcessName,
+  record: SentRecord,
+): SentRecord {
   if (kafka.behaviour.producer === "givesUp" || record.acks === "0") return record
   const stamp = kafka.behaviour.producer === "idempotent" ? nextStamp(client, name, record.partition) : null
   const batch = { ...record, stamp, renumbered: false }
@@ -94,7 +99,7 @@ export function addRecord(kafka: Kafka, client: Draft<Client>, name: ProcessName
  * A retry keeps the number of its batch, and the next response is about that number (ProducerBatch.close). Without
  * `pipelining`, a request that has timed out can still get a response, so a batch starts a new epoch only once.
  */
-export function prepareRetry(kafka: Kafka, client: Draft<Client>, batch: Draft<Batch>): void {
+export function prepareRetry(kafka: Kafka, client: Draft<KafkaClientState>, batch: Draft<ProducerBatch>): void {
   if (renumbersEveryRetry(kafka, client, batch)) renumber(client, batch)
   if (isPipelined(kafka)) batch.renumbered = false
 }
@@ -103,7 +108,7 @@ export function prepareRetry(kafka: Kafka, client: Draft<Client>, batch: Draft<B
  * Gives up the batches of partitions that the metadata lacks. They may or may not be in the log, so no later record may
  * reuse their numbers (TransactionManager.maybeResolveSequences).
  */
-export function dropMissing(client: Draft<Client>, { partitions }: Metadata): void {
+export function dropMissing(client: Draft<KafkaClientState>, { partitions }: CachedMetadata): void {
   const missing = client.pipeline.batches.filter(({ partition }) => partitions[partition] === undefined)
   const numbered = new Set(missing.filter(({ stamp }) => stamp !== null).map(({ partition }) => partition))
   for (const batch of missing) removeBatch(client, batch)
@@ -118,5 +123,5 @@ const failsAsUnknownProducer = ({ behaviour }: Kafka, error: ProduceError): bool
  * librdkafka numbers a batch again if another partition has raised the producer epoch since (its issue 4953). The leader
  * may have the batch already, and does not recognize it under its new number.
  */
-const renumbersEveryRetry = ({ behaviour }: Kafka, client: Client, { stamp }: Batch): boolean =>
+const renumbersEveryRetry = ({ behaviour }: Kafka, client: KafkaClientState, { stamp }: ProducerBatch): boolean =>
   behaviour.epochBump === "allPartitions" && stamp?.epoch !== client.numbering.epoch

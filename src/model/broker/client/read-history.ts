@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import type { ProcessName } from "../../network/state.ts"
 import { replicaName } from "../names.ts"
-import { afterLoss } from "../replica/after-loss.ts"
+import { findCommitAfterLoss } from "../replica/after-loss.ts"
 import type { BrokerId, DataPlane, PartitionName, ReadRecord, Replica } from "../state.ts"
 
 /** A consumer, and the replica that has responded to it. */
@@ -24,7 +24,7 @@ export function recordRead(draft: Draft<DataPlane>, reader: Reader, record: Read
   if (!consumed.some((read) => read.topicId === topicId && read.offset === offset && read.value === value))
     history.consumed[partition] = [
       ...consumed,
-      { ...record, ...(source && afterLoss(history, partition, source, offset)) },
+      { ...record, ...(source && findCommitAfterLoss(history, partition, source, offset)) },
     ]
   if (source) recordSurvivors(draft, partition, source, offset)
   if (source) recordUnnoticed(draft, reader, record, source)
@@ -41,7 +41,7 @@ function recordSurvivors(
   source: Replica,
   offset: number,
 ): void {
-  const { committedEpoch } = afterLoss(history, partition, source, offset)
+  const { committedEpoch } = findCommitAfterLoss(history, partition, source, offset)
   if (committedEpoch === undefined || history.rewritten.includes(`${source.topicId}/${partition}`)) return
   for (const read of history.consumed[partition] ?? [])
     if (read.topicId === source.topicId && read.offset <= offset && source.log[read.offset]?.value === read.value)
@@ -91,6 +91,6 @@ export function recordLatestOffset(
   history.latestOffsets[`${client}/${partition}`] = {
     topicId,
     offset,
-    ...(isKnown && afterLoss(history, partition, leader, offset - 1)),
+    ...(isKnown && findCommitAfterLoss(history, partition, leader, offset - 1)),
   }
 }

@@ -1,10 +1,10 @@
 import type { BrokerId, PartitionName } from "../ids.ts"
-import type { Acks, ProduceError } from "../messages.ts"
+import type { AcksSetting, ProduceError } from "../messages.ts"
 import type { ProducerStamp } from "../replica/state.ts"
-import type { Metadata } from "../state.ts"
+import type { CachedMetadata } from "../state.ts"
 
 /** A request of a client that has no response yet. */
-export type Outstanding =
+export type OutstandingRequest =
   | { readonly kind: "Produce"; readonly broker: BrokerId; readonly partition: PartitionName; readonly value: number }
   | { readonly kind: "Fetch"; readonly broker: BrokerId; readonly partition: PartitionName; readonly offset: number }
   | { readonly kind: "Metadata"; readonly broker: BrokerId }
@@ -17,10 +17,10 @@ export type Outstanding =
     }
 
 /** A record that its producer sends again until it is acknowledged. */
-export interface Batch {
+export interface ProducerBatch {
   readonly partition: PartitionName
   readonly value: number
-  readonly acks: Acks
+  readonly acks: AcksSetting
   /** Null if the producer is not idempotent. */
   readonly stamp: ProducerStamp | null
   /** Whether it got a new number under a later producer epoch, while a response can still be about the old one. */
@@ -30,15 +30,15 @@ export interface Batch {
 }
 
 /** The content of a produce request. */
-export type SentRecord = Pick<Batch, "partition" | "value" | "acks"> & Partial<Pick<Batch, "stamp">>
+export type SentRecord = Pick<ProducerBatch, "partition" | "value" | "acks"> & Partial<Pick<ProducerBatch, "stamp">>
 
 /** A produce request that has no response yet. */
-export type ProduceRequest = Extract<Outstanding, { kind: "Produce" }>
+export type ProduceRequest = Extract<OutstandingRequest, { kind: "Produce" }>
 
 /** The unfinished work of a producer. `produceRequests` and `pipelining` limit its size. */
-export interface Pipeline {
+export interface ProducerPipeline {
   /** The records that it keeps for retries, in the order in which it would repeat them. */
-  readonly batches: readonly Batch[]
+  readonly batches: readonly ProducerBatch[]
   /** The requests without a response. With `pipelining` the oldest is first. */
   readonly requests: readonly ProduceRequest[]
 }
@@ -53,16 +53,16 @@ interface Numbering {
 }
 
 /** A program that produces and consumes. */
-export interface Client {
-  readonly metadata: Metadata | null
+export interface KafkaClientState {
+  readonly metadata: CachedMetadata | null
   /** Whether a response has shown that the metadata is out of date. */
   readonly stale: boolean
   /** The producer's request for metadata, and the consumer's request. */
   readonly outstanding: {
-    readonly producer: Extract<Outstanding, { kind: "Metadata" }> | null
-    readonly consumer: Outstanding | null
+    readonly producer: Extract<OutstandingRequest, { kind: "Metadata" }> | null
+    readonly consumer: OutstandingRequest | null
   }
-  readonly pipeline: Pipeline
+  readonly pipeline: ProducerPipeline
   /** The last error that the client could not handle. */
   readonly failure?: { readonly partition: PartitionName; readonly error: ProduceError | "NullPointerException" }
   readonly numbering: Numbering

@@ -3,7 +3,7 @@
  * never less than before. A follower whose log end is unknown (null) keeps it where it is. Undefined stands for no follower.
  * Source: Partition.maybeIncrementLeaderHW.
  */
-export function advancedHighWatermark(
+export function computeHighWatermark(
   current: number,
   logEnd: number,
   followers: readonly (number | null | undefined)[],

@@ -1,7 +1,7 @@
 import type { BrokerId } from "../state.ts"
 
 /** The result of an election: the new leader and the new ISR. */
-export interface Elected {
+export interface ElectedLeaderAndIsr {
   readonly leader: BrokerId
   readonly isr: readonly BrokerId[]
 }
@@ -17,7 +17,7 @@ export function offlineElection(
   isr: readonly BrokerId[],
   isLive: (broker: BrokerId) => boolean,
   isUncleanAllowed: boolean,
-): Elected | null {
+): ElectedLeaderAndIsr | null {
   const inSync = assignment.find((broker) => isLive(broker) && isr.includes(broker))
   if (inSync !== undefined) return { leader: inSync, isr: isr.filter(isLive) }
   const any = isUncleanAllowed && !isr.some(isLive) ? assignment.find(isLive) : undefined
@@ -32,7 +32,7 @@ export function preferredElection(
   assignment: readonly BrokerId[],
   isr: readonly BrokerId[],
   isLive: (broker: BrokerId) => boolean,
-): Elected | null {
+): ElectedLeaderAndIsr | null {
   const preferred = assignment[0]
   return preferred !== undefined && isLive(preferred) && isr.includes(preferred) ? { leader: preferred, isr } : null
 }
@@ -46,7 +46,7 @@ export function reassignElection(
   target: readonly BrokerId[],
   isr: readonly BrokerId[],
   isLive: (broker: BrokerId) => boolean,
-): Elected | null {
+): ElectedLeaderAndIsr | null {
   const leader = target.find((broker) => isLive(broker) && isr.includes(broker))
   return leader === undefined ? null : { leader, isr }
 }
@@ -63,7 +63,7 @@ export function controlledShutdownElection(
   isr: readonly BrokerId[],
   isLive: (broker: BrokerId) => boolean,
   isStopping: (broker: BrokerId) => boolean,
-): Elected | null {
+): ElectedLeaderAndIsr | null {
   const staying = isr.filter((broker) => !isStopping(broker))
   const leader = assignment.find((broker) => staying.includes(broker) && isLive(broker))
   return leader === undefined ? null : { leader, isr: staying }
@@ -73,7 +73,10 @@ export function controlledShutdownElection(
  * Elects the first leader of a new partition: its first live replica. All live replicas are in the ISR.
  * Source: PartitionStateMachine.initializeLeaderAndIsrForPartitions.
  */
-export function firstElection(assignment: readonly BrokerId[], isLive: (broker: BrokerId) => boolean): Elected | null {
+export function firstElection(
+  assignment: readonly BrokerId[],
+  isLive: (broker: BrokerId) => boolean,
+): ElectedLeaderAndIsr | null {
   const isr = assignment.filter(isLive)
   const leader = isr[0]
   return leader === undefined ? null : { leader, isr }

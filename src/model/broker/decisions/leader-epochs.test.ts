@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
-import type { EpochEnd } from "../messages.ts"
+import type { EpochEndOffset } from "../messages.ts"
 import type { EpochStart } from "../state.ts"
-import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsWith, truncationPoint } from "./leader-epochs.ts"
+import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsWith, findTruncationPoint } from "./leader-epochs.ts"
 
 type Pair = readonly [epoch: number, startOffset: number]
 
@@ -57,8 +57,8 @@ describe("the epochs of a log", () => {
 
 describe("where a follower truncates", () => {
   const follower = (logEnd: number, ...pairs: readonly Pair[]) => ({ epochs: starts(...pairs), logEnd })
-  const truncation = ({ epochs, logEnd }: ReturnType<typeof follower>, leader: EpochEnd) =>
-    truncationPoint({ end: endOffsetForEpoch(epochs, logEnd, leader.epoch), logEnd }, leader)
+  const truncation = ({ epochs, logEnd }: ReturnType<typeof follower>, leader: EpochEndOffset) =>
+    findTruncationPoint({ end: endOffsetForEpoch(epochs, logEnd, leader.epoch), logEnd }, leader)
 
   test("KIP-101, scenario 1: a follower with an outdated high watermark keeps the records that its leader has", () => {
     expect(truncation(follower(2, [0, 0]), { epoch: 0, endOffset: 2 })).toEqual({ offset: 2, complete: true })

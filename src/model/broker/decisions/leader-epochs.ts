@@ -1,12 +1,12 @@
-import type { EpochEnd } from "../messages.ts"
-import type { Entry, EpochStart } from "../state.ts"
+import type { EpochEndOffset } from "../messages.ts"
+import type { EpochStart, ReplicaLogEntry } from "../state.ts"
 
 /**
  * Where an epoch ends in a log. If the log does not know that epoch, the response is about the largest known epoch below
  * it. Null if the log has no epochs, or if all of them are older than the requested one.
  * Source: LeaderEpochFileCache.endOffsetFor; KAFKA-6857, KAFKA-7415.
  */
-export function endOffsetForEpoch(epochs: readonly EpochStart[], logEnd: number, epoch: number): EpochEnd | null {
+export function endOffsetForEpoch(epochs: readonly EpochStart[], logEnd: number, epoch: number): EpochEndOffset | null {
   const latest = epochs.at(-1)
   if (latest === undefined || latest.epoch < epoch) return null
   if (latest.epoch === epoch) return { epoch, endOffset: logEnd }
@@ -44,7 +44,7 @@ export function epochsWith(epochs: readonly EpochStart[], epoch: number, startOf
 }
 
 /** The epochs of a log, read from its records (LogSegment.recover). */
-export function epochsOf(log: readonly (Entry | null)[]): EpochStart[] {
+export function recoverEpochs(log: readonly (ReplicaLogEntry | null)[]): EpochStart[] {
   const found: EpochStart[] = []
   for (const [startOffset, entry] of log.entries())
     if (entry !== null && entry.epoch > (found.at(-1)?.epoch ?? -1)) found.push({ epoch: entry.epoch, startOffset })
@@ -57,9 +57,9 @@ export function epochsOf(log: readonly (Entry | null)[]): EpochStart[] {
  * (KIP-279).
  * Source: AbstractFetcherThread.getOffsetTruncationState.
  */
-export function truncationPoint(
-  own: { readonly end: EpochEnd | null; readonly logEnd: number },
-  leader: EpochEnd,
+export function findTruncationPoint(
+  own: { readonly end: EpochEndOffset | null; readonly logEnd: number },
+  leader: EpochEndOffset,
 ): { readonly offset: number; readonly complete: boolean } {
   const { end, logEnd } = own
   if (end === null) return { offset: Math.min(leader.endOffset, logEnd), complete: true }

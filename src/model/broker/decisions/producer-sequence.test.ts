@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest"
-import type { Entry } from "../state.ts"
+import type { ReplicaLogEntry } from "../state.ts"
 import { checkSequence } from "./producer-sequence.ts"
 
 /**
  * A log with the records of one producer, given by producer epoch and sequence number. Null is a record of another
  * producer.
  */
-const logOf = (...numbers: readonly (readonly [epoch: number, sequence: number] | null)[]): Entry[] =>
+const logOf = (...numbers: readonly (readonly [epoch: number, sequence: number] | null)[]): ReplicaLogEntry[] =>
   numbers.map((number, value) =>
     number === null
       ? { epoch: 0, value }
       : { epoch: 0, value, producer: { id: "client1", epoch: number[0], sequence: number[1] } },
   )
 
-const check = (log: readonly Entry[], epoch: number, sequence: number) =>
+const check = (log: readonly ReplicaLogEntry[], epoch: number, sequence: number) =>
   checkSequence(
     { log },
     { id: "client1", epoch, sequence },

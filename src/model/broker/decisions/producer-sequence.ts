@@ -1,6 +1,6 @@
-import type { Behaviour } from "../config.ts"
+import type { BrokerBehaviour } from "../config.ts"
 import type { ProducerStamp } from "../state.ts"
-import { duplicateIn, nextSequence, type ProducersLog, producerState } from "./producer-state.ts"
+import { findDuplicateBatch, nextSequence, type ProducersLog, producerState } from "./producer-state.ts"
 
 /** Whether a leader appends a numbered record, has it already at an offset, or rejects it. */
 export type SequenceCheck =
@@ -22,7 +22,7 @@ export type SequenceCheck =
 export function checkSequence(
   replica: ProducersLog,
   { id, epoch, sequence }: ProducerStamp,
-  behaviour: Pick<Behaviour, "producerState" | "sequenceGap" | "firstBatch">,
+  behaviour: Pick<BrokerBehaviour, "producerState" | "sequenceGap" | "firstBatch">,
   count = 1,
 ): SequenceCheck {
   const known = producerState<object>(replica, id)
@@ -30,7 +30,7 @@ export function checkSequence(
     return { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
   if (known === null)
     return refusesUnknownProducers(behaviour) && sequence !== 0 ? { error: "UNKNOWN_PRODUCER_ID" } : { append: true }
-  const duplicateOf = duplicateIn(known, { epoch, sequence, count })
+  const duplicateOf = findDuplicateBatch(known, { epoch, sequence, count })
   if (duplicateOf !== undefined) return { duplicateOf }
   if (epoch < known.producerEpoch) return { error: "INVALID_PRODUCER_EPOCH" }
   const expected = nextSequence(known, epoch)
@@ -40,11 +40,11 @@ export function checkSequence(
 }
 
 /** Older brokers took only sequence number 0 from a producer that they did not know. */
-const refusesUnknownProducers = ({ producerState }: Pick<Behaviour, "producerState">): boolean =>
+const refusesUnknownProducers = ({ producerState }: Pick<BrokerBehaviour, "producerState">): boolean =>
   producerState === "refused"
 
 /** A mutant: a later batch can overtake one that was lost. */
-const acceptsGaps = ({ sequenceGap }: Pick<Behaviour, "sequenceGap">): boolean => sequenceGap === "accepted"
+const acceptsGaps = ({ sequenceGap }: Pick<BrokerBehaviour, "sequenceGap">): boolean => sequenceGap === "accepted"
 
 /** A fix that no release has (KAFKA-15591): a log that never had a record takes only sequence number 0. */
-const beginsAtZero = ({ firstBatch }: Pick<Behaviour, "firstBatch">): boolean => firstBatch === "fromZero"
+const beginsAtZero = ({ firstBatch }: Pick<BrokerBehaviour, "firstBatch">): boolean => firstBatch === "fromZero"

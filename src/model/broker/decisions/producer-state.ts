@@ -1,5 +1,5 @@
-import { firstKept } from "../replica/sparse-log.ts"
-import type { DeletedBatch, Entry } from "../state.ts"
+import { findFirstKept } from "../replica/sparse-log.ts"
+import type { DeletedBatch, ReplicaLogEntry } from "../state.ts"
 
 /** How many batches of each producer a broker remembers, to recognise a retry (ProducerStateEntry.NUM_BATCHES_TO_RETAIN). */
 export const batchesRetained = 5
@@ -8,7 +8,7 @@ export const batchesRetained = 5
 export const sequenceModulus = 2 ** 31
 
 /** A batch as its producer has numbered it. `sequence` is that of its first record, and the others follow without a gap. */
-export interface NumberedBatch {
+export interface SequencedBatch {
   readonly epoch: number
   readonly sequence: number
   readonly count: number
@@ -18,7 +18,7 @@ export interface NumberedBatch {
 export interface ProducerState<Marker = object> {
   readonly producerEpoch: number
   /** The last batches of that epoch, the newest first, each with the offset of its first record. */
-  readonly batches: readonly (NumberedBatch & { readonly offset: number })[]
+  readonly batches: readonly (SequencedBatch & { readonly offset: number })[]
   /** Whether a transaction is open. Its first record opens it, and any marker of the producer closes it. */
   readonly isOpen: boolean
   readonly lastMarker: (Marker & { readonly offset: number }) | null
@@ -33,7 +33,7 @@ interface Header {
 }
 
 export interface ProducersLog {
-  readonly log: readonly (Pick<Entry, "producer" | "content" | "offsetDelta"> | null)[]
+  readonly log: readonly (Pick<ReplicaLogEntry, "producer" | "content" | "offsetDelta"> | null)[]
   readonly deletedBatches?: readonly DeletedBatch[]
 }
 
@@ -61,7 +61,7 @@ export function producerState<Marker>(
     if (!isComplete && sequence !== undefined)
       batches.push({ epoch, sequence: sequence - delta, count: delta + 1, offset: offset - delta })
   }
-  const first = firstKept(log)
+  const first = findFirstKept(log)
   for (let offset = log.length - 1; offset >= first && (!isComplete || (isOpen && !lastMarker)); offset -= 1) {
     const { producer, content, offsetDelta = 0 } = log[offset] ?? {}
     const header = content as (Header & Marker) | undefined
@@ -79,9 +79,9 @@ export function producerState<Marker>(
 }
 
 /** The offset of a batch that the log has already. Its first and last number must both match (ProducerStateEntry.findDuplicateBatch). */
-export const duplicateIn = (
+export const findDuplicateBatch = (
   known: ProducerState | null,
-  { epoch, sequence, count }: NumberedBatch,
+  { epoch, sequence, count }: SequencedBatch,
 ): number | undefined =>
   known?.batches.find((one) => one.epoch === epoch && one.sequence === sequence && one.count === count)?.offset
 
@@ -92,25 +92,25 @@ export function nextSequence(known: ProducerState | null, epoch: number): number
 }
 
 /** The last batches of each producer, of those given from the oldest to the newest. */
-export function lastBatches(batches: readonly DeletedBatch[]): DeletedBatch[] {
+export function keepLastBatches(batches: readonly DeletedBatch[]): DeletedBatch[] {
   const counts = new Map<string, number>()
   return batches
     .toReversed()
-    .filter(({ id }) => countIn(counts, id) <= batchesRetained)
+    .filter(({ id }) => incrementCount(counts, id) <= batchesRetained)
     .reverse()
 }
 
 /** Whether `producerState` can read the batch that ends with an entry. Ask from the newest to the oldest, with the same `counts`. */
-export function isProducerState(counts: Map<string, number>, { producer, content }: Entry): boolean {
-  if (producer) return countIn(counts, producer.id) <= batchesRetained
+export function isProducerState(counts: Map<string, number>, { producer, content }: ReplicaLogEntry): boolean {
+  if (producer) return incrementCount(counts, producer.id) <= batchesRetained
   if (!content) return false
   const { producerId, sequence } = content as Header
   return sequence === undefined
-    ? countIn(counts, `marker ${producerId}`) === 1
-    : countIn(counts, `${producerId}`) <= batchesRetained
+    ? incrementCount(counts, `marker ${producerId}`) === 1
+    : incrementCount(counts, `${producerId}`) <= batchesRetained
 }
 
-function countIn(counts: Map<string, number>, key: string): number {
+function incrementCount(counts: Map<string, number>, key: string): number {
   const count = (counts.get(key) ?? 0) + 1
   counts.set(key, count)
   return count

@@ -1,34 +1,40 @@
 import type { Happening } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
-import { brokersText, those } from "../../story-parts.ts"
-import type { Client, DataPlane, PartitionName } from "../state.ts"
-import { recordText } from "./records.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
+import type { DataPlane, KafkaClientState, PartitionName } from "../state.ts"
+import { formatRecord } from "./records.ts"
 
 /** What clients have read and learned of a partition. Metadata is minor, except for the client that the property is about. */
-export function clientNews(
+export function describeClients(
   before: DataPlane,
   after: DataPlane,
   partition: PartitionName,
-  { told, source }: { readonly told: string | undefined; readonly source: unknown },
+  { shown, source }: { readonly shown: string | undefined; readonly source: unknown },
 ): readonly Happening[] {
   return Object.entries(after.clients).flatMap(([name, is]) => {
-    const who = processText(name)
+    const who = formatProcess(name)
     const was = before.clients[name] ?? is
-    const learned = metadataNews(was, is, partition, source === undefined ? "" : ` from broker ${source}`)
+    const learned = describeClientMetadata(was, is, partition, source === undefined ? "" : ` from broker ${source}`)
     return [
-      ...[...readNews(before, after, `${name}/${partition}`), ...ownNews(was, is, partition)].map((does) => ({
-        who,
-        does,
-      })),
-      ...learned.map((does): Happening => ({ who, does, ...(name !== told && { isMinor: true }) })),
+      ...[...describeReads(before, after, `${name}/${partition}`), ...describeClientState(was, is, partition)].map(
+        (does) => ({
+          who,
+          does,
+        }),
+      ),
+      ...learned.map((does): Happening => ({ who, does, ...(name !== shown && { isMinor: true }) })),
     ]
   })
 }
 
 /** The records that were acknowledged. That implies the commit, so the timeline omits it. */
-export function acknowledgements(before: DataPlane, after: DataPlane, partition: PartitionName): readonly Happening[] {
+export function describeAcknowledgements(
+  before: DataPlane,
+  after: DataPlane,
+  partition: PartitionName,
+): readonly Happening[] {
   const added = (kind: "acknowledged" | "acknowledgedByLeader"): readonly string[] =>
-    (after.history[kind]?.[partition] ?? []).slice(before.history[kind]?.[partition]?.length ?? 0).map(recordText)
+    (after.history[kind]?.[partition] ?? []).slice(before.history[kind]?.[partition]?.length ?? 0).map(formatRecord)
   const commits = (record: string): string[] => Object.keys(after.brokers).map((id) => `broker ${id} commits ${record}`)
   return [
     ...added("acknowledged").map((who) => ({ who, does: "is acknowledged", implies: commits(who) })),
@@ -36,21 +42,21 @@ export function acknowledgements(before: DataPlane, after: DataPlane, partition:
   ]
 }
 
-function readNews({ history: was }: DataPlane, { history: is }: DataPlane, key: string): readonly string[] {
+function describeReads({ history: was }: DataPlane, { history: is }: DataPlane, key: string): readonly string[] {
   const record = is.lastRead[key]
   const end = is.latestOffsets[key]?.offset
   return [
-    ...(record && record !== was.lastRead[key] ? [`reads ${recordText(record)} at offset ${record.offset}`] : []),
-    ...those([end !== was.latestOffsets[key]?.offset, `learns that the log ends at offset ${end}`]),
+    ...(record && record !== was.lastRead[key] ? [`reads ${formatRecord(record)} at offset ${record.offset}`] : []),
+    ...selectWhere([end !== was.latestOffsets[key]?.offset, `learns that the log ends at offset ${end}`]),
   ]
 }
 
-function ownNews(was: Client, is: Client, partition: PartitionName): readonly string[] {
+function describeClientState(was: KafkaClientState, is: KafkaClientState, partition: PartitionName): readonly string[] {
   const from = was.positions[partition] ?? 0
   const to = is.positions[partition] ?? from
   const hasJumped = to !== from && (to !== from + 1 || is.lastEpochs[partition] === undefined)
   const preferred = is.preferred[partition]
-  return those(
+  return selectWhere(
     [hasJumped, `moves its position to offset ${to}`],
     [
       preferred !== undefined && preferred !== was.preferred[partition],
@@ -61,9 +67,9 @@ function ownNews(was: Client, is: Client, partition: PartitionName): readonly st
   )
 }
 
-function metadataNews(
-  { metadata: old }: Client,
-  { metadata: now }: Client,
+function describeClientMetadata(
+  { metadata: old }: KafkaClientState,
+  { metadata: now }: KafkaClientState,
   partition: PartitionName,
   from: string,
 ): readonly string[] {
@@ -71,8 +77,8 @@ function metadataNews(
   const is = now?.partitions[partition]
   const isNew = was?.leader !== is?.leader || was?.leaderEpoch !== is?.leaderEpoch
   const leader = is?.leader == null ? "there is no leader" : `broker ${is.leader} leads in epoch ${is.leaderEpoch}`
-  return those(
+  return selectWhere(
     [isNew, `learns${from} that ${leader}`],
-    [now && now.brokers.join() !== old?.brokers.join(), `knows of ${brokersText(now?.brokers ?? [])}`],
+    [now && now.brokers.join() !== old?.brokers.join(), `knows of ${formatBrokerIds(now?.brokers ?? [])}`],
   )
 }

@@ -1,11 +1,11 @@
-import type { Deeds } from "../../story-parts.ts"
+import type { ActionDescriptions } from "../../story-parts.ts"
 
 const broker = "broker {broker}"
 const client = "client {client}"
 const admin = "an administrator"
 
 /** Describes the actions that both modes have. An entry is minor if the description of the state change says more. */
-export const deeds: Deeds = {
+export const actionDescriptions: ActionDescriptions = {
   CrashBroker: [broker, "crashes"],
   RestartBroker: [broker, "restarts"],
   RestartBrokerWithoutTail: [broker, "starts without the end of its log"],

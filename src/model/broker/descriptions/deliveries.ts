@@ -1,9 +1,9 @@
 import type { Happening, Step } from "../../../engine/index.ts"
-import { processText, received } from "../../network/descriptions.ts"
-import { type Channels, ends } from "../../network/state.ts"
-import { filled } from "../../story-parts.ts"
+import { describeReceipt, formatProcess } from "../../network/descriptions.ts"
+import { type Channels, splitLink } from "../../network/state.ts"
+import { fillTemplate } from "../../story-parts.ts"
 import type { ClientMessage, ControllerMessage, FetchMessage } from "../messages.ts"
-import { asController, type IsTold, messageName } from "./messages.ts"
+import { asController, messageName, type PartitionFilter } from "./messages.ts"
 
 const broker = "broker {broker}"
 const client = "client {client}"
@@ -44,40 +44,40 @@ const messages: Readonly<Record<string, readonly [to: string, message: string, f
 }
 
 /** What a step did that handled a message. Without ZooKeeper, the controller has no number. */
-export function deliveryOf({ action, choice }: Step): readonly Happening[] {
+export function describeDelivery({ action, choice }: Step): readonly Happening[] {
   const message = messages[action]
   if (message === undefined) return []
   const [to, what, from] = message
-  const lane = (template: string): string => filled(template, choice as Record<string, unknown>) ?? "controller"
+  const lane = (template: string): string => fillTemplate(template, choice as Record<string, unknown>) ?? "controller"
   const named = (template: string): string => lane(template).replace(/^controller$/, "the controller")
-  const happening = received(named(to), what, named(from))
+  const happening = describeReceipt(named(to), what, named(from))
   return [{ ...happening, arrow: { from: lane(from), to: lane(to), says: happening.arrow?.says ?? what } }]
 }
 
 type AnyMessage = FetchMessage | ClientMessage | ControllerMessage
 
 /** Errors with which a broker says that the other side is behind or ahead. They accompany every election. */
-const passing: readonly string[] = ["NOT_LEADER", "FENCED_LEADER_EPOCH", "UNKNOWN_LEADER_EPOCH"]
+const transientErrors: readonly string[] = ["NOT_LEADER", "FENCED_LEADER_EPOCH", "UNKNOWN_LEADER_EPOCH"]
 
 /** The requests that a step has rejected with an error. */
-export function refusals(
+export function describeRejections(
   before: Channels<AnyMessage>,
   after: Channels<AnyMessage>,
-  isTold: IsTold,
+  isShown: PartitionFilter,
 ): readonly Happening[] {
   return Object.entries(after).flatMap(([link, all]) =>
     all.slice(before[link]?.length).flatMap((message): Happening[] => {
       const error = errorIn(message)
-      if (error === undefined || !("partition" in message) || !isTold(message.partition)) return []
-      const from = processText(ends(link).from)
-      const to = processText(ends(link).to)
+      if (error === undefined || !("partition" in message) || !isShown(message.partition)) return []
+      const from = formatProcess(splitLink(link).from)
+      const to = formatProcess(splitLink(link).to)
       const isOfController = message.kind === "AlterPartitionResponse"
       let who = from
       if (isOfController) who = from === "controller" ? "the controller" : asController(from)
       const what =
         "value" in message ? `r${message.value}` : `the ${messageName(message).replace("response", "request")} of ${to}`
       const isMinor =
-        error === "NEW_LEADER_ELECTED" || (!isOfController && !("value" in message) && passing.includes(error))
+        error === "NEW_LEADER_ELECTED" || (!isOfController && !("value" in message) && transientErrors.includes(error))
       return [{ who, does: `rejects ${what} with ${error}`, ...(isMinor && { isMinor }) }]
     }),
   )

@@ -6,21 +6,21 @@ export const brokerIds = ({ brokers }: Pick<DataPlane, "brokers">): readonly Bro
   Object.keys(brokers).map(Number)
 
 /** The partitions that a timeline covers: those that the violated property is about, or else all. */
-export function partitionsTold({ replicas }: Pick<DataPlane, "replicas">, where: Where): readonly PartitionName[] {
-  const { partition, topic } = plainFields(where)
+export function findShownPartitions({ replicas }: Pick<DataPlane, "replicas">, where: Where): readonly PartitionName[] {
+  const { partition, topic } = normalizeWhere(where)
   if (typeof partition === "string") return [partition]
   const all = [...new Set(Object.keys(replicas).map((name) => name.slice(name.indexOf("/") + 1)))]
   return all.filter((one) => topic === undefined || topicOf(one) === topic)
 }
 
 /** The process of the Kafka client that the violated property is about. A property of ZooKeeper can name a broker as its client. */
-export function clientTold(where: Where): string | undefined {
-  const client = Number(plainFields(where).client)
+export function findShownClient(where: Where): string | undefined {
+  const client = Number(normalizeWhere(where).client)
   return Number.isNaN(client) ? undefined : clientProcess(client)
 }
 
 /** `where` with a client as its number, and a replica as its broker and its partition. */
-export function plainFields(where: Where): Where {
+export function normalizeWhere(where: Where): Where {
   const [broker, partition] = typeof where.replica === "string" ? where.replica.split("/") : []
   const client = typeof where.client === "string" ? where.client.replace(/^client/, "") : where.client
   return { broker, partition, ...where, client }

@@ -1,34 +1,39 @@
-import { brokersText, those } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
-import type { Stored } from "../stored-metadata.ts"
-import { recordsText } from "./records.ts"
+import type { CommittedPartition } from "../stored-metadata.ts"
+import { formatRecords } from "./records.ts"
 
 /** A broker's replica of a partition, and the stored state of that partition. */
-export interface Copy {
+export interface ReplicaContext {
   readonly broker: BrokerId
   readonly partition: PartitionName
-  readonly stored: Stored | undefined
+  readonly stored: CommittedPartition | undefined
   readonly minInsyncReplicas: number
 }
 
 /** What a leader commits, and when its view of the ISR differs from the stored one. */
-export function leaderNews(was: Replica | null, is: Replica, state: DataPlane, copy: Copy): readonly string[] {
+export function describeLeader(
+  was: Replica | null,
+  is: Replica,
+  state: DataPlane,
+  context: ReplicaContext,
+): readonly string[] {
   const old = was?.leadership?.isr
   const now = is.leadership?.isr
-  const isMisled = old && now && !isSameSet(old, now) && !isSameSet(now, copy.stored?.isr ?? now)
+  const isMisled = old && now && !isSameSet(old, now) && !isSameSet(now, context.stored?.isr ?? now)
   const asked =
     was?.leaderEpoch === is.leaderEpoch && is.leadership?.pending === null ? was.leadership?.pending?.isr : undefined
-  const commits = commitNews(was, is, state, copy)
-  const used = state.brokers[copy.broker]?.minInsyncReplicas[topicOf(copy.partition)] ?? copy.minInsyncReplicas
-  const isTooFew = commits.length > 0 && now && used <= now.length && now.length < copy.minInsyncReplicas
+  const commits = describeCommits(was, is, state, context)
+  const used = state.brokers[context.broker]?.minInsyncReplicas[topicOf(context.partition)] ?? context.minInsyncReplicas
+  const isTooFew = commits.length > 0 && now && used <= now.length && now.length < context.minInsyncReplicas
   const givesUp = asked && now && !isSameSet(asked, now)
   return [
-    ...those(
+    ...selectWhere(
       [isMisled, `adopts the outdated ISR ${now}`],
       [givesUp, `stops waiting for the ISR ${asked} that it has requested`],
     ),
-    ...those([isTooFew, `still uses min.insync.replicas ${used}`]),
+    ...selectWhere([isTooFew, `still uses min.insync.replicas ${used}`]),
     ...commits,
   ]
 }
@@ -37,33 +42,36 @@ export const isSameSet = (a: readonly BrokerId[], b: readonly BrokerId[]): boole
   a.length === b.length && a.every((id) => b.includes(id))
 
 /** What the high watermark of a leader has passed, and which members of the ISR it has misjudged. */
-function commitNews(
+function describeCommits(
   was: Replica | null,
   is: Replica,
   state: DataPlane,
-  { partition, stored }: Copy,
+  { partition, stored }: ReplicaContext,
 ): readonly string[] {
   if (is.leadership === null || was === null) return []
   const { highWatermark, leadership } = is
   if (was.leadership !== null && highWatermark < was.highWatermark)
     return [`lowers its high watermark to ${highWatermark}`]
-  const records = was.leadership === null ? "" : recordsText(is.log.slice(was.highWatermark, highWatermark))
+  const records = was.leadership === null ? "" : formatRecords(is.log.slice(was.highWatermark, highWatermark))
   if (records === "") return []
-  const copyAt = (id: BrokerId): Replica | null | undefined => state.replicas[replicaName(id, partition)]
+  const replicaAt = (id: BrokerId): Replica | null | undefined => state.replicas[replicaName(id, partition)]
   const lacking = (stored?.isr ?? []).filter((id) => {
-    const { log = [], logStart = 0 } = copyAt(id) ?? {}
+    const { log = [], logStart = 0 } = replicaAt(id) ?? {}
     return logStart < highWatermark && log[highWatermark - 1]?.value !== is.log[highWatermark - 1]?.value
   })
   const isCounted = (id: BrokerId): boolean => (leadership.followers[id] ?? 0) >= highWatermark
-  const behind = leadership.isr.filter((id) => isCounted(id) && (copyAt(id)?.leaderEpoch ?? 0) < is.leaderEpoch)
-  return those(
-    [lacking.some(isCounted), `commits ${records}, counting an old fetch of ${brokersText(lacking.filter(isCounted))}`],
+  const behind = leadership.isr.filter((id) => isCounted(id) && (replicaAt(id)?.leaderEpoch ?? 0) < is.leaderEpoch)
+  return selectWhere(
+    [
+      lacking.some(isCounted),
+      `commits ${records}, counting an old fetch of ${formatBrokerIds(lacking.filter(isCounted))}`,
+    ],
     [
       lacking.some((id) => leadership.pending?.isr.includes(id)),
-      `commits ${records} without ${brokersText(lacking)}, although it has requested the ISR ${leadership.pending?.isr}`,
+      `commits ${records} without ${formatBrokerIds(lacking)}, although it has requested the ISR ${leadership.pending?.isr}`,
     ],
-    [lacking.length > 0, `commits ${records} without ${brokersText(lacking)}, which it does not count as in sync`],
-    [behind.length > 0, `commits ${records}, counting a fetch of ${brokersText(behind)} from an earlier epoch`],
+    [lacking.length > 0, `commits ${records} without ${formatBrokerIds(lacking)}, which it does not count as in sync`],
+    [behind.length > 0, `commits ${records}, counting a fetch of ${formatBrokerIds(behind)} from an earlier epoch`],
     [true, `commits ${records}`],
   ).slice(0, 1)
 }

@@ -1,5 +1,5 @@
 /** What became of a log: the records that were truncated at its end, and those that were added. */
-export function logChange<Entry extends { readonly epoch: number }>(
+export function diffLogs<Entry extends { readonly epoch: number }>(
   old: readonly Entry[],
   now: readonly Entry[],
   text: (entry: Entry) => string,

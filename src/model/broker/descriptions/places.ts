@@ -1,27 +1,28 @@
 import type { Where } from "../../../engine/index.ts"
-import { filled } from "../../story-parts.ts"
-import { type Answer, wrongAnswer } from "./answers.ts"
-import { plainFields } from "./focus.ts"
-import { recordText } from "./records.ts"
+import { fillTemplate } from "../../story-parts.ts"
+import { type BootstrapResponse, describeWrongResponse } from "./answers.ts"
+import { normalizeWhere } from "./focus.ts"
+import { formatRecord } from "./records.ts"
 
 /** Sentences for `where`, by its `what` or by the name of the property. The first one whose fields all exist is used. */
-export type Places = Readonly<Record<string, readonly string[]>>
+export type ViolationTemplates = Readonly<Record<string, readonly string[]>>
 
-export const placeIn = (places: Places, where: Where, property: string): string | undefined =>
+export const fillViolationTemplate = (places: ViolationTemplates, where: Where, property: string): string | undefined =>
   [...(places[String(where.what)] ?? []), ...(places[property] ?? [])]
-    .map((template) => filled(template, { ...plainFields(where), ...computed(where) }))
+    .map((template) => fillTemplate(template, { ...normalizeWhere(where), ...deriveFields(where) }))
     .find((text) => text !== undefined)
 
 /** Where a property about records, replicas or clients is violated. */
-export const placeOf = (where: Where, property: string): string | undefined => placeIn(places, where, property)
+export const describeKafkaViolation = (where: Where, property: string): string | undefined =>
+  fillViolationTemplate(violationTemplates, where, property)
 
 /** Fields that a sentence cannot use as they are. */
-function computed(where: Where): Where {
+function deriveFields(where: Where): Where {
   const { read, now, answers, expected, before } = where
   const copies = Object.entries(where).flatMap(([name, entry]) => {
     const { value = 0, epoch } = (entry ?? {}) as { readonly value?: number; readonly epoch?: number }
     return /^broker\d+$/.test(name)
-      ? [`broker ${name.slice(6)} has ${entry ? `${recordText({ value })} of epoch ${epoch}` : "nothing"}`]
+      ? [`broker ${name.slice(6)} has ${entry ? `${formatRecord({ value })} of epoch ${epoch}` : "nothing"}`]
       : []
   })
   return {
@@ -30,18 +31,20 @@ function computed(where: Where): Where {
     ...(read !== undefined && {
       read: [read]
         .flat()
-        .map((value) => recordText({ value: Number(value) }))
+        .map((value) => formatRecord({ value: Number(value) }))
         .join(" and "),
     }),
-    ...(now !== undefined && { now: now === null ? "nothing" : recordText({ value: Number(now) }) }),
-    ...(answers !== undefined && { wrongAnswer: wrongAnswer(answers as Answer, expected as Answer) }),
+    ...(now !== undefined && { now: now === null ? "nothing" : formatRecord({ value: Number(now) }) }),
+    ...(answers !== undefined && {
+      wrongAnswer: describeWrongResponse(answers as BootstrapResponse, expected as BootstrapResponse),
+    }),
     ...(typeof before === "object" && before !== null && "leaderEpoch" in before && { before: before.leaderEpoch }),
   }
 }
 
 const lacks = "but lacks the acknowledged record r{record} at offset {offset}."
 
-const places: Places = {
+const violationTemplates: ViolationTemplates = {
   "acknowledged-records-survive": [`Broker {broker} leads {partition} in epoch {leaderEpoch}, ${lacks}`],
   "in-sync-replicas-hold-acknowledged-records": [`Broker {broker} is in the ISR of {partition}, ${lacks}`],
   "eligible-replicas-are-complete": [`Broker {broker} is an eligible leader replica of {partition}, ${lacks}`],

@@ -1,23 +1,29 @@
 import type { Happening } from "../../../engine/index.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { indexOf, topicOf } from "../names.ts"
 import type { BrokerId, PartitionName } from "../state.ts"
-import type { Stored, StoredMetadata } from "../stored-metadata.ts"
+import type { CommittedPartition, StoredMetadata } from "../stored-metadata.ts"
 
 /** The state of a partition. */
-export const storedIn = ({ partitions }: StoredMetadata, partition: PartitionName): Stored | undefined =>
-  partitions.find((each) => each.partition === partition)
+export const findStoredPartition = (
+  { partitions }: StoredMetadata,
+  partition: PartitionName,
+): CommittedPartition | undefined => partitions.find((each) => each.partition === partition)
 
 /** What became of the topic of a partition. */
-export function topicNews(old: StoredMetadata, now: StoredMetadata, partition: PartitionName): readonly Happening[] {
+export function describeTopicChange(
+  old: StoredMetadata,
+  now: StoredMetadata,
+  partition: PartitionName,
+): readonly Happening[] {
   const topic = topicOf(partition)
   const who = `topic ${topic}`
   const was = old.topics[topic]
   const is = now.topics[topic]
-  if (is === undefined) return those([was, { who, does: "is deleted" }])
+  if (is === undefined) return selectWhere([was, { who, does: "is deleted" }])
   const [had, has] = [was, is].map((one) => one?.assignment[indexOf(partition)]?.join())
-  const target = storedIn(now, partition)?.target.join() ?? has
-  return those(
+  const target = findStoredPartition(now, partition)?.target.join() ?? has
+  return selectWhere(
     [was === undefined, { who, does: "is created" }],
     [was && was.topicId !== is.topicId, { who, does: "gets a new topic id" }],
     [is.isBeingDeleted && !was?.isBeingDeleted, { who, does: "is marked for deletion" }],
@@ -34,20 +40,23 @@ export function topicNews(old: StoredMetadata, now: StoredMetadata, partition: P
 }
 
 /** Who was elected leader of a partition, and who came into its ISR and left it. A new leader epoch is a turning point of the timeline. */
-export function partitionNews(was: Stored | undefined, is: Stored | undefined): readonly Happening[] {
+export function describePartitionChange(
+  was: CommittedPartition | undefined,
+  is: CommittedPartition | undefined,
+): readonly Happening[] {
   if (was === is || is === undefined) return []
-  const news = [...leaderNews(was, is), ...(was ? isrNews(was, is) : [])]
-  if (was?.leaderEpoch === is.leaderEpoch && was.leader === is.leader) return news
-  const [first = { who: is.partition, does: `gets leader epoch ${is.leaderEpoch}` }, ...others] = news
+  const events = [...describeElection(was, is), ...(was ? describeIsrChange(was, is) : [])]
+  if (was?.leaderEpoch === is.leaderEpoch && was.leader === is.leader) return events
+  const [first = { who: is.partition, does: `gets leader epoch ${is.leaderEpoch}` }, ...others] = events
   return [{ ...first, isTurn: true }, ...others]
 }
 
-function leaderNews(
-  was: Stored | undefined,
-  { partition, leader, leaderEpoch, replicas }: Stored,
+function describeElection(
+  was: CommittedPartition | undefined,
+  { partition, leader, leaderEpoch, replicas }: CommittedPartition,
 ): readonly Happening[] {
   if (leader === was?.leader) return []
-  if (leader === null) return those([was, { who: partition, does: "loses its leader" }])
+  if (leader === null) return selectWhere([was, { who: partition, does: "loses its leader" }])
   // The end of a reassignment adds its new leader to the ISR and elects it in one decision.
   const isHandedOver = was?.leader != null && !replicas.includes(was.leader)
   const isOutside = was !== undefined && !was.isr.includes(leader) && !isHandedOver
@@ -60,13 +69,16 @@ function leaderNews(
   return [{ who, does: `is elected leader of epoch ${leaderEpoch}${from}`, implies }]
 }
 
-function isrNews(was: Stored, is: Stored): readonly Happening[] {
-  const moved = (from: readonly BrokerId[] = [], to: readonly BrokerId[] = [], does: string): readonly Happening[] =>
-    from.filter((id) => !to.includes(id)).map((id) => ({ who: `broker ${id}`, does }))
+function describeIsrChange(was: CommittedPartition, is: CommittedPartition): readonly Happening[] {
+  const describeMoves = (
+    from: readonly BrokerId[] = [],
+    to: readonly BrokerId[] = [],
+    does: string,
+  ): readonly Happening[] => from.filter((id) => !to.includes(id)).map((id) => ({ who: `broker ${id}`, does }))
   return [
-    ...moved(was.isr, is.isr, "leaves the ISR"),
-    ...moved(is.isr, was.isr, "joins the ISR"),
-    ...moved(is.elr, was.elr, "joins the ELR"),
-    ...moved(was.elr, [...is.isr, ...(is.elr ?? [])], "leaves the ELR"),
+    ...describeMoves(was.isr, is.isr, "leaves the ISR"),
+    ...describeMoves(is.isr, was.isr, "joins the ISR"),
+    ...describeMoves(is.elr, was.elr, "joins the ELR"),
+    ...describeMoves(was.elr, [...is.isr, ...(is.elr ?? [])], "leaves the ELR"),
   ]
 }

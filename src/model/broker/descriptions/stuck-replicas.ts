@@ -1,17 +1,21 @@
 import type { Where } from "../../../engine/index.ts"
 import { connected } from "../../network/channels.ts"
-import { brokersText, those } from "../../story-parts.ts"
+import { formatBrokerIds, selectWhere } from "../../story-parts.ts"
 import { isUp } from "../liveness.ts"
 import { brokerProcess, replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"
-import type { Stored, StoredMetadata } from "../stored-metadata.ts"
+import type { CommittedPartition, StoredMetadata } from "../stored-metadata.ts"
 import { brokerIds } from "./focus.ts"
 import { isSameSet } from "./leaders.ts"
-import { storedIn } from "./stored.ts"
+import { findStoredPartition } from "./stored.ts"
 
 /** Where the brokers of a cluster at rest differ from the stored state of the partition that a property is about. */
-export function stuckReplicas(state: DataPlane, metadata: StoredMetadata, { partition }: Where): readonly string[] {
-  const stored = storedIn(metadata, String(partition))
+export function explainStuckReplicas(
+  state: DataPlane,
+  metadata: StoredMetadata,
+  { partition }: Where,
+): readonly string[] {
+  const stored = findStoredPartition(metadata, String(partition))
   if (stored === undefined) return []
   const { isr, replicas, leader } = stored
   const { minInsyncReplicas = 1 } = metadata.topics[topicOf(stored.partition)] ?? {}
@@ -20,17 +24,17 @@ export function stuckReplicas(state: DataPlane, metadata: StoredMetadata, { part
   const foreign = isr.filter((broker) => !replicas.includes(broker))
   const running = brokerIds(state).filter((broker) => isUp(state, broker))
   return [
-    ...those(
-      [down.length > 0, `The ISR has ${brokersText(down)}, which ${down.length > 1 ? "are" : "is"} down.`],
-      [away.length > 0, `Of the replicas, ${brokersText(away)} ${away.length > 1 ? "are" : "is"} down.`],
-      [foreign.length > 0, `The ISR has ${brokersText(foreign)}, but the replicas are ${replicas}.`],
+    ...selectWhere(
+      [down.length > 0, `The ISR has ${formatBrokerIds(down)}, which ${down.length > 1 ? "are" : "is"} down.`],
+      [away.length > 0, `Of the replicas, ${formatBrokerIds(away)} ${away.length > 1 ? "are" : "is"} down.`],
+      [foreign.length > 0, `The ISR has ${formatBrokerIds(foreign)}, but the replicas are ${replicas}.`],
       [
         leader !== null && isr.length < minInsyncReplicas,
         `The ISR is smaller than min.insync.replicas ${minInsyncReplicas}.`,
       ],
     ),
     ...running.flatMap((broker) =>
-      troubles(state, stored, broker)
+      findProblems(state, stored, broker)
         .slice(0, 1)
         .map((text) => `Broker ${broker} ${text}.`),
     ),
@@ -38,16 +42,16 @@ export function stuckReplicas(state: DataPlane, metadata: StoredMetadata, { part
 }
 
 /** What is wrong with a running broker, the most basic first. */
-function troubles(state: DataPlane, stored: Stored, broker: BrokerId): readonly string[] {
+function findProblems(state: DataPlane, stored: CommittedPartition, broker: BrokerId): readonly string[] {
   const { partition, leader, leaderEpoch, topicId, replicas } = stored
   const replica = state.replicas[replicaName(broker, partition)]
   if (!replicas.includes(broker))
-    return those([
+    return selectWhere([
       replica?.leadership || replica?.fetcher,
       "is no longer assigned the partition, but has not stopped its replica",
     ])
   if (!replica) return [`has no log of ${partition}`]
-  const basic = those(
+  const basic = selectWhere(
     [replica.isOffline, "has its replica on a failed disk"],
     [replica.topicId !== topicId, `has a log with topic id ${replica.topicId}, but the stored id is ${topicId}`],
   )
@@ -55,7 +59,7 @@ function troubles(state: DataPlane, stored: Stored, broker: BrokerId): readonly 
     return [...basic, `is running ${stored.isr.includes(broker) ? "and is in" : "outside"} the ISR, and is not elected`]
   return [
     ...basic,
-    ...those(
+    ...selectWhere(
       [!replica.inUse || replica.leaderEpoch < 0, "has not been made leader or follower since it started"],
       [
         replica.leaderEpoch !== leaderEpoch,
@@ -63,20 +67,20 @@ function troubles(state: DataPlane, stored: Stored, broker: BrokerId): readonly 
       ],
     ),
     ...(broker === leader
-      ? leaderTroubles(replica, stored, state.brokers[broker]?.isrUpdates[partition]?.inFlight != null)
-      : followerTroubles(state, replica, broker, leader, partition)),
+      ? findLeaderProblems(replica, stored, state.brokers[broker]?.isrUpdates[partition]?.inFlight != null)
+      : findFollowerProblems(state, replica, broker, leader, partition)),
   ]
 }
 
-function leaderTroubles(
+function findLeaderProblems(
   { leadership, partitionEpoch, replicas, highWatermark, log }: Replica,
-  stored: Stored,
+  stored: CommittedPartition,
   isAsking: boolean,
 ): readonly string[] {
   if (leadership === null) return ["does not know that it leads"]
   const { isr, pending } = leadership
   const { partitionEpoch: newest = partitionEpoch } = stored
-  return those(
+  return selectWhere(
     [pending && isAsking, `keeps requesting the ISR ${pending?.isr}`],
     [pending, `still waits for its change to the ISR ${pending?.isr}, and requests no other`],
     [!isSameSet(isr, stored.isr), `believes that the ISR is ${isr}`],
@@ -86,7 +90,7 @@ function leaderTroubles(
   )
 }
 
-function followerTroubles(
+function findFollowerProblems(
   state: DataPlane,
   { fetcher, log, highWatermark }: Replica,
   broker: BrokerId,
@@ -96,7 +100,7 @@ function followerTroubles(
   const source = state.replicas[replicaName(leader, partition)]
   if (!source?.leadership) return []
   const isIdle = fetcher === null || fetcher.state === "fenced" || fetcher.state === "failed"
-  return those(
+  return selectWhere(
     [isIdle, "does not fetch, and waits for a new leader epoch"],
     [!connected(state.links, brokerProcess(broker), brokerProcess(leader)), "cannot reach the leader"],
     [fetcher?.state === "truncating", "never learns where to truncate"],

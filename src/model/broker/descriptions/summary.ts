@@ -1,36 +1,36 @@
 import type { Summary, Where } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
-import { those } from "../../story-parts.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { replicaName, topicOf } from "../names.ts"
-import type { BrokerId, Client, DataPlane, PartitionName } from "../state.ts"
-import type { Stored, StoredMetadata } from "../stored-metadata.ts"
-import { brokerIds, clientTold, partitionsTold } from "./focus.ts"
-import { recordsText, recordText } from "./records.ts"
-import { storedIn } from "./stored.ts"
+import type { BrokerId, DataPlane, KafkaClientState, PartitionName } from "../state.ts"
+import type { CommittedPartition, StoredMetadata } from "../stored-metadata.ts"
+import { brokerIds, findShownClient, findShownPartitions } from "./focus.ts"
+import { formatRecord, formatRecords } from "./records.ts"
+import { findStoredPartition } from "./stored.ts"
 
 export const legend = "r1, r2: records. leads: acts as the leader. e1, if shown: in leader epoch 1."
 
 /** The columns of a cluster: the client that the property is about, each broker, and the stored state of each partition. */
-export function summaryOf(state: DataPlane, metadata: StoredMetadata, where: Where): Summary {
-  const partitions = partitionsTold(state, where)
+export function summarizeCluster(state: DataPlane, metadata: StoredMetadata, where: Where): Summary {
+  const partitions = findShownPartitions(state, where)
   const only = partitions.length === 1 ? partitions[0] : undefined
-  const stored = only === undefined ? undefined : storedIn(metadata, only)
-  const client = clientTold(where)
+  const stored = only === undefined ? undefined : findStoredPartition(metadata, only)
+  const client = findShownClient(where)
   return Object.fromEntries([
-    ...(client && only ? [[processText(client), clientText(state.clients[client], only, stored)]] : []),
-    ...brokerIds(state).map((id) => [`broker ${id}`, brokerText(state, id, only, stored)]),
+    ...(client && only ? [[formatProcess(client), formatClient(state.clients[client], only, stored)]] : []),
+    ...brokerIds(state).map((id) => [`broker ${id}`, formatBroker(state, id, only, stored)]),
     ...partitions.flatMap((partition) =>
       Object.entries(storedColumns(metadata, partition)).map(([name, text]) => [
         only ? name : `${name} (${partition})`,
         text,
       ]),
     ),
-    ["acked", (state.history.acknowledged[only ?? ""] ?? []).map(recordText).join(" ")],
+    ["acked", (state.history.acknowledged[only ?? ""] ?? []).map(formatRecord).join(" ")],
   ])
 }
 
 function storedColumns(metadata: StoredMetadata, partition: PartitionName): Summary {
-  const { leader, leaderEpoch = "", isr = [], elr = [] } = storedIn(metadata, partition) ?? {}
+  const { leader, leaderEpoch = "", isr = [], elr = [] } = findStoredPartition(metadata, partition) ?? {}
   const { minInsyncReplicas = 1 } = metadata.topics[topicOf(partition)] ?? {}
   return {
     leader: leader === undefined ? "" : String(leader ?? "none"),
@@ -43,7 +43,12 @@ function storedColumns(metadata: StoredMetadata, partition: PartitionName): Summ
 
 const statusLabels = { up: "", crashed: "down", absent: "absent", removed: "removed" }
 
-function brokerText(state: DataPlane, id: BrokerId, partition: PartitionName | undefined, stored?: Stored): string {
+function formatBroker(
+  state: DataPlane,
+  id: BrokerId,
+  partition: PartitionName | undefined,
+  stored?: CommittedPartition,
+): string {
   const { status = "absent" } = state.brokers[id] ?? {}
   const process = statusLabels[status]
   const replica = state.replicas[replicaName(id, partition ?? "")]
@@ -52,16 +57,24 @@ function brokerText(state: DataPlane, id: BrokerId, partition: PartitionName | u
   if (replica.leadership !== null) role = "leads"
   else if (replica.isOffline) role = "offline"
   const isActive = status === "up" && replica.inUse
-  const parts = [role, isActive ? staleness(replica, stored) : "", recordsText(replica.log) || (role ? "" : "empty")]
+  const parts = [
+    role,
+    isActive ? describeStaleness(replica, stored) : "",
+    formatRecords(replica.log) || (role ? "" : "empty"),
+  ]
   return parts.filter((part) => part !== "").join(" ")
 }
 
-function clientText(client: Client | undefined, partition: PartitionName, stored?: Stored): string {
+function formatClient(
+  client: KafkaClientState | undefined,
+  partition: PartitionName,
+  stored?: CommittedPartition,
+): string {
   const known = client?.metadata?.partitions[partition]
   const preferred = client?.preferred[partition]
-  return those(
+  return selectWhere(
     [true, known?.leader == null ? "no leader" : `leader ${known.leader}`],
-    [known, known ? staleness(known, stored) : ""],
+    [known, known ? describeStaleness(known, stored) : ""],
     [preferred !== undefined, `via ${preferred}`],
   )
     .filter((part) => part !== "")
@@ -69,7 +82,10 @@ function clientText(client: Client | undefined, partition: PartitionName, stored
 }
 
 /** An epoch matters only where it is not the stored one. */
-function staleness({ topicId, leaderEpoch }: Pick<Stored, "topicId" | "leaderEpoch">, stored?: Stored): string {
+function describeStaleness(
+  { topicId, leaderEpoch }: Pick<CommittedPartition, "topicId" | "leaderEpoch">,
+  stored?: CommittedPartition,
+): string {
   if (stored === undefined || leaderEpoch < 0) return ""
   if (topicId !== stored.topicId) return "old topic"
   return leaderEpoch === stored.leaderEpoch ? "" : `e${leaderEpoch}`

@@ -3,38 +3,44 @@ import { applyRule } from "../../apply-rule.ts"
 import { send } from "../../network/channels.ts"
 import type { AcknowledgeInput } from "../../rule-inputs.ts"
 import type { AcknowledgeResult } from "../../rules.ts"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { ProduceError } from "../messages.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica, WaitingProduce } from "../state.ts"
-import { afterLoss } from "./after-loss.ts"
+import { findCommitAfterLoss } from "./after-loss.ts"
 import { ignoresMinInsyncReplicas } from "./leader.variants.ts"
-import { hasMinIsr, leaderInput, maximalIsr } from "./leader-input.ts"
+import { buildLeaderInput, hasMinIsr, maximalIsr } from "./leader-input.ts"
 
 /**
  * A produce request with acks=all waits until the high watermark has passed its record. It succeeds only if the ISR still has
  * enough members (Partition.checkEnoughReplicasReachOffset).
  */
-function decideResponse(behaviour: Behaviour, input: AcknowledgeInput): AcknowledgeResult {
+function decideResponse(behaviour: BrokerBehaviour, input: AcknowledgeInput): AcknowledgeResult {
   const { offset, highWatermark, isr, minInsyncReplicas } = input
   if (offset >= highWatermark || !hasMinIsr(behaviour, isr, () => minInsyncReplicas)) return "wait"
   return ignoresMinInsyncReplicas(behaviour) || input.maximalIsr.length >= minInsyncReplicas ? "acknowledge" : "reject"
 }
 
 /** Responds to the produce requests with acks=all that need not wait any longer. */
-export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+export function completeWaitingProduces(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  partition: PartitionName,
+): void {
   const { behaviour, replacedRules } = kafka
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership) return
   if (!leadership.waiting.some(({ offset }) => replacedRules.acknowledge || offset < replica.highWatermark)) return
-  const known = leaderInput(kafka, draft, broker, partition)
+  const known = buildLeaderInput(kafka, draft, broker, partition)
   const waiting: WaitingProduce[] = []
   for (const produce of leadership.waiting) {
     const input = { offset: produce.offset, ...known }
     const result = applyRule(replacedRules, "acknowledge", input, (given) => decideResponse(behaviour, given))
     if (result === "wait") waiting.push(produce)
-    else answer(draft, broker, partition, produce, result === "reject" ? "NOT_ENOUGH_REPLICAS_AFTER_APPEND" : null)
+    else
+      sendResponse(draft, broker, partition, produce, result === "reject" ? "NOT_ENOUGH_REPLICAS_AFTER_APPEND" : null)
     if (result === "acknowledge" && !kafka.isServed)
       recordAcknowledgement(draft, partition, replica, produce, known.minInsyncReplicas)
   }
@@ -42,12 +48,12 @@ export function answerWaiting(kafka: Kafka, draft: Draft<DataPlane>, broker: Bro
 }
 
 /** Refuses the produce requests that wait at a replica when it stops being the leader. */
-export function refuseWaiting(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+export function rejectWaitingProduces(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
   const waiting = draft.replicas[replicaName(broker, partition)]?.leadership?.waiting ?? []
-  for (const produce of waiting) answer(draft, broker, partition, produce, "NOT_LEADER")
+  for (const produce of waiting) sendResponse(draft, broker, partition, produce, "NOT_LEADER")
 }
 
-function answer(
+function sendResponse(
   draft: Draft<DataPlane>,
   broker: BrokerId,
   partition: PartitionName,
@@ -68,7 +74,12 @@ function recordAcknowledgement(
 ): void {
   const { offset, value } = produce
   const acknowledged = draft.history.acknowledged[partition] ?? []
-  acknowledged.push({ topicId: leader.topicId, offset, value, ...afterLoss(draft.history, partition, leader, offset) })
+  acknowledged.push({
+    topicId: leader.topicId,
+    offset,
+    value,
+    ...findCommitAfterLoss(draft.history, partition, leader, offset),
+  })
   draft.history.acknowledged[partition] = acknowledged
   const holders = leader.replicas.filter((broker) => hasStored(draft, broker, partition, leader, produce))
   if (holders.length < required)
@@ -84,17 +95,17 @@ function hasStored(
   { offset, value }: WaitingProduce,
 ): boolean {
   const name = replicaName(broker, partition)
-  const holds = (copy?: Replica | null): boolean =>
-    copy?.topicId === topicId && (copy.log[offset]?.value === value || offset < copy.logStart)
+  const holds = (candidate?: Replica | null): boolean =>
+    candidate?.topicId === topicId && (candidate.log[offset]?.value === value || offset < candidate.logStart)
   if (holds(state.replicas[name])) return true
   // A client may still reach a follower's old process, while the leader replicates to the new one.
-  const copy = (state.newestReplicas ?? state.replicas)[name]
-  if (holds(copy)) return true
+  const candidate = (state.newestReplicas ?? state.replicas)[name]
+  if (holds(candidate)) return true
   if (leadership === null) return false
   const isInSync = maximalIsr(leadership).includes(broker)
   const lostEpoch = state.history.lostEpochs[`${broker}/${topicId}/${partition}`]
   if (isInSync && lostEpoch !== undefined && lostEpoch >= (log[offset]?.epoch ?? -1)) return true
   // The retry of a record from an earlier epoch is acknowledged without a new fetch.
   const hasFetched = (leadership.followers[broker] ?? 0) > offset || (isInSync && offset < leadership.startOffset)
-  return copy?.topicId !== topicId && hasFetched
+  return candidate?.topicId !== topicId && hasFetched
 }

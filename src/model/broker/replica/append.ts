@@ -3,11 +3,11 @@ import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Kafka } from "../config.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"
-import type { Acknowledged } from "../history.ts"
-import type { Acks, ClientMessage, ProduceError } from "../messages.ts"
+import type { AcknowledgedRecord } from "../history.ts"
+import type { AcksSetting, ClientMessage, ProduceError } from "../messages.ts"
 import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, Entry, PartitionName, Replica, WaitingProduce } from "../state.ts"
-import { advance } from "./high-watermark.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica, ReplicaLogEntry, WaitingProduce } from "../state.ts"
+import { advanceHighWatermark } from "./high-watermark.ts"
 import { ignoresMinInsyncReplicas, refusesDuplicates } from "./leader.variants.ts"
 import { requiredReplicas } from "./leader-input.ts"
 import { append, logEnd } from "./log.ts"
@@ -50,7 +50,7 @@ export function appendAsLeader(
   if (acks === "all") awaitHighWatermark(replica, { client, offset, value })
   if (acks === "1" && kafka.behaviour.remembersAcks1 === true)
     rememberAcknowledged(draft, partition, { topicId: replica.topicId, offset, value })
-  advance(kafka, draft, broker, partition)
+  advanceHighWatermark(kafka, draft, broker, partition)
   return offset
 }
 
@@ -59,19 +59,23 @@ export function appendContent(
   kafka: Kafka,
   draft: Draft<DataPlane>,
   { broker, partition }: { readonly broker: BrokerId; readonly partition: PartitionName },
-  batch: readonly Omit<Entry, "epoch">[],
+  batch: readonly Omit<ReplicaLogEntry, "epoch">[],
 ): number {
   const replica = draft.replicas[replicaName(broker, partition)]
   invariant(replica?.leadership != null, `broker ${broker} does not lead ${partition}`)
   for (const [offsetDelta, entry] of batch.entries())
     append(replica, { epoch: replica.leaderEpoch, offsetDelta, ...entry })
   recordRewrite(draft, broker, partition, replica)
-  advance(kafka, draft, broker, partition)
+  advanceHighWatermark(kafka, draft, broker, partition)
   return logEnd(replica) - batch.length
 }
 
 /** For the properties: with acks=1 the leader responds at once. */
-function rememberAcknowledged({ history }: Draft<DataPlane>, partition: PartitionName, record: Acknowledged): void {
+function rememberAcknowledged(
+  { history }: Draft<DataPlane>,
+  partition: PartitionName,
+  record: AcknowledgedRecord,
+): void {
   const before = history.acknowledgedByLeader ?? {}
   const known = before[partition] ?? []
   if (known.some(({ value }) => value === record.value)) return
@@ -84,7 +88,7 @@ export const hasTooFewInSync = (
   state: Pick<DataPlane, "brokers" | "replicas">,
   broker: BrokerId,
   partition: PartitionName,
-  acks: Acks,
+  acks: AcksSetting,
   isrSize: number,
 ): boolean =>
   acks === "all" &&

@@ -6,7 +6,7 @@ import { clusterConfig } from "../../zk-mode/index.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"
 import type { Replica } from "../state.ts"
 import { recoverWithoutTail, startLogAt } from "./log.ts"
-import { answerFetch } from "./serve-follower.ts"
+import { serveFollowerFetch } from "./serve-follower.ts"
 
 const model = clusterOf(threeReplicas({ producer: "idempotent", consumer: "idle" }), { records: 1 })
 const sent = run(model, model.initial, ["Produce", { client: 1, partition: "orders-0", acks: "all" }])
@@ -21,7 +21,7 @@ test("a batch of three records is copied, acknowledged and lost as a whole", () 
   expect(recordsAt(state, 1, "orders-0")).toEqual([1, 2, 3])
   expect(state.history.acknowledged["orders-0"]).toMatchObject([{ offset: 0 }])
   const fetch = { offset: 0, leaderEpoch: null, topicId: leader.topicId, lastFetchedEpoch: null }
-  expect(answerFetch(rules, leader, 3, fetch as never)).toMatchObject({ more: [{ value: 2 }, { value: 3 }] })
+  expect(serveFollowerFetch(rules, leader, 3, fetch as never)).toMatchObject({ more: [{ value: 2 }, { value: 3 }] })
   expect(produce(leader, (draft) => recoverWithoutTail(rules, draft)).log).toEqual([])
 })
 

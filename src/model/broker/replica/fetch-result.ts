@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { original } from "../../../engine/draft/index.ts"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { FetchError, FetchMessage } from "../messages.ts"
 import type { Replica } from "../state.ts"
 import {
@@ -8,7 +8,7 @@ import {
   postponesTruncation,
   postponeTruncation,
   refusesSequence,
-  takenForEmptyResponse,
+  treatAsEmptyResponse,
 } from "./fetch-result.variants.ts"
 import { append, setHighWatermark, startLogAt } from "./log.ts"
 import { type FollowerId, truncateFollower } from "./truncation.ts"
@@ -33,7 +33,7 @@ export function applyFetchResult(
   replica.fetcher.awaiting = false
   if ("entry" in result) return applyRecord(behaviour, replica, result)
   if ("error" in result) return applyError(replica, result.error, isOutdated)
-  const empty = takenForEmptyResponse(result)
+  const empty = treatAsEmptyResponse(result)
   if (empty !== null) return applyRecord(behaviour, replica, empty)
   if (postponesTruncation(behaviour)) return postponeTruncation(behaviour, replica, result)
   truncateFollower(kafka, replica, id, { reason: "epochEnd", leaderEpochEnd: result.diverging })
@@ -45,7 +45,7 @@ export function applyFetchResult(
  * watermark, and then the fetcher fails (ReplicaFetcherThread.processPartitionData).
  */
 function applyRecord(
-  behaviour: Behaviour,
+  behaviour: BrokerBehaviour,
   replica: Draft<Replica>,
   { gap, entry, more = [], highWatermark, logStart }: Fetched,
 ): boolean {

@@ -1,30 +1,35 @@
 import type { Draft } from "immer"
-import type { Behaviour } from "../config.ts"
+import type { BrokerBehaviour } from "../config.ts"
 import { checkSequence } from "../decisions/producer-sequence.ts"
 import type { FetchMessage } from "../messages.ts"
-import type { Entry, Replica } from "../state.ts"
+import type { Replica, ReplicaLogEntry } from "../state.ts"
 import { setHighWatermark } from "./log.ts"
 
 type Diverging = Extract<Extract<FetchMessage, { kind: "FetchResponse" }>["result"], { diverging: unknown }>
 
 /** Before KAFKA-18991 a follower applied a response from an earlier leader epoch if its offset fitted. */
-export const appliesOutdatedResponses = ({ fetchResponseEpoch }: Behaviour): boolean => fetchResponseEpoch === "ignored"
+export const appliesOutdatedResponses = ({ fetchResponseEpoch }: BrokerBehaviour): boolean =>
+  fetchResponseEpoch === "ignored"
 
 /**
  * Before KAFKA-12996 a diverging response could have the leader's log start. The follower then took its offsets like those
  * of an empty response, and failed at the log start. Null for any other response.
  */
-export const takenForEmptyResponse = ({ highWatermark, logStart }: Diverging) =>
+export const treatAsEmptyResponse = ({ highWatermark, logStart }: Diverging) =>
   logStart === undefined ? null : { entry: null, highWatermark, logStart }
 
 /** Before KAFKA-6003 a follower appended only the record that it expected next from a producer. */
-export const refusesSequence = (behaviour: Behaviour, replica: Draft<Replica>, { producer }: Entry): boolean =>
+export const refusesSequence = (
+  behaviour: BrokerBehaviour,
+  replica: Draft<Replica>,
+  { producer }: ReplicaLogEntry,
+): boolean =>
   producer !== undefined &&
   behaviour.followerSequence === "checked" &&
   !("append" in checkSequence(replica, producer, behaviour))
 
 /** Whether a follower truncates in a step of its own, some time after the response, as older versions did. */
-export const postponesTruncation = ({ divergingResponse, lateTruncation }: Behaviour): boolean =>
+export const postponesTruncation = ({ divergingResponse, lateTruncation }: BrokerBehaviour): boolean =>
   divergingResponse === "highWatermarkFirst" || lateTruncation === "made"
 
 /**
@@ -32,7 +37,7 @@ export const postponesTruncation = ({ divergingResponse, lateTruncation }: Behav
  * once (KAFKA-14704).
  */
 export function postponeTruncation(
-  behaviour: Behaviour,
+  behaviour: BrokerBehaviour,
   replica: Draft<Replica>,
   { diverging, highWatermark }: Diverging,
 ): false {
@@ -43,4 +48,4 @@ export function postponeTruncation(
 }
 
 /** Before KIP-279 a follower truncated to the leader's response, even if that was about an epoch that it did not have. */
-export const trustsEpochEnd = ({ truncation }: Behaviour): boolean => truncation === "kip101"
+export const trustsEpochEnd = ({ truncation }: BrokerBehaviour): boolean => truncation === "kip101"

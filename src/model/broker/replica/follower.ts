@@ -4,7 +4,7 @@ import type { Kafka } from "../config.ts"
 import type { FetchMessage, PartitionState } from "../messages.ts"
 import { brokerProcess, replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../state.ts"
-import { refuseWaiting } from "./acknowledgements.ts"
+import { rejectWaitingProduces } from "./acknowledgements.ts"
 import {
   asksForEpochEndFirst,
   isThreadDead,
@@ -32,7 +32,7 @@ export function becomeFollower(
   const { behaviour } = kafka
   const replica = draft.replicas[replicaName(broker, next.partition)]
   if (!replica || keepsFetcher(behaviour, before, next)) return
-  refuseWaiting(draft, broker, next.partition)
+  rejectWaitingProduces(draft, broker, next.partition)
   replica.leadership = null
   truncateFollower(kafka, replica, { follower: broker, partition: next.partition }, { reason: "newLeaderEpoch" })
   if (isThreadDead(kafka, draft, broker, { ...next, formerLeader: before.leader })) {

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { PartitionState } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"
@@ -8,7 +8,7 @@ export type LeaderAndEpoch = Pick<Replica, "leader" | "leaderEpoch">
 
 /** In versions before KIP-320 a follower kept its fetcher if the leader was still the same broker (KAFKA-7164). */
 export function keepsFetcher(
-  { becomeFollower: when }: Behaviour,
+  { becomeFollower: when }: BrokerBehaviour,
   before: LeaderAndEpoch,
   next: LeaderAndEpoch,
 ): boolean {
@@ -17,24 +17,25 @@ export function keepsFetcher(
 }
 
 /** Before KIP-101 every new follower truncated to its high watermark. */
-export const alwaysTruncatesToHighWatermark = ({ truncation }: Behaviour): boolean => truncation === "highWatermark"
+export const alwaysTruncatesToHighWatermark = ({ truncation }: BrokerBehaviour): boolean =>
+  truncation === "highWatermark"
 
 /** A mutant: followers never truncate. */
-export const neverTruncates = ({ truncation }: Behaviour): boolean => truncation === "none"
+export const neverTruncates = ({ truncation }: BrokerBehaviour): boolean => truncation === "none"
 
 /** From KIP-101 until KIP-595 a follower asked where its last epoch ends, and truncated, before it fetched. */
-export const asksForEpochEndFirst = ({ truncation }: Behaviour, { epochs }: Pick<Replica, "epochs">): boolean =>
+export const asksForEpochEndFirst = ({ truncation }: BrokerBehaviour, { epochs }: Pick<Replica, "epochs">): boolean =>
   (truncation === "kip101" || truncation === "kip279" || truncation === "kip320") && epochs.length > 0
 
 /** Before KIP-320 a follower's requests had no leader epoch, so the leader could not reject an outdated one. */
-export const omitsLeaderEpoch = ({ truncation }: Behaviour): boolean =>
+export const omitsLeaderEpoch = ({ truncation }: BrokerBehaviour): boolean =>
   truncation !== "kip320" && truncation !== "fetch"
 
 /** Before KIP-595 a fetch did not name the follower's last epoch, so the leader could not see a divergence. */
-export const omitsLastEpoch = ({ truncation }: Behaviour): boolean => truncation !== "fetch"
+export const omitsLastEpoch = ({ truncation }: BrokerBehaviour): boolean => truncation !== "fetch"
 
 /** Before KIP-903, and always with ZooKeeper, fetches and changes of the ISR name no broker epochs. */
-export const omitsBrokerEpochs = ({ brokerEpochInAlterPartition }: Behaviour): boolean =>
+export const omitsBrokerEpochs = ({ brokerEpochInAlterPartition }: BrokerBehaviour): boolean =>
   brokerEpochInAlterPartition === "notSent"
 
 /**

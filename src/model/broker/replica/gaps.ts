@@ -1,4 +1,4 @@
-import type { Entry, Replica } from "./state.ts"
+import type { Replica, ReplicaLogEntry } from "./state.ts"
 
 /* The index of an entry is its offset, so the offsets that compaction has freed keep a placeholder. Only a served cluster has any. */
 
@@ -6,30 +6,34 @@ import type { Entry, Replica } from "./state.ts"
 const noBatch = -(2 ** 30)
 
 /** One placeholder can stand at many offsets. */
-export const gapEntry = (epoch: number): Entry => ({ epoch, value: noBatch })
+export const gapEntry = (epoch: number): ReplicaLogEntry => ({ epoch, value: noBatch })
 
-export const isGap = (entry: object | null | undefined): boolean => (entry as Entry | undefined)?.value === noBatch
+export const isGap = (entry: object | null | undefined): boolean =>
+  (entry as ReplicaLogEntry | undefined)?.value === noBatch
 
 /** Whether an entry says more than a follower can read from the bytes at its offset. */
-export const isCleaned = (entry: Entry | null): boolean => isGap(entry) || entry?.hasLostMarker === true
+export const isCleaned = (entry: ReplicaLogEntry | null): boolean => isGap(entry) || entry?.hasLostMarker === true
 
 /** The first offset from a given one on that is not in a gap. */
-export function afterGap({ log, logStart }: Replica, offset: number): number {
+export function skipGap({ log, logStart }: Replica, offset: number): number {
   let at = offset
   while (at >= logStart && isGap(log[at])) at += 1
   return at
 }
 
 /** What a follower gets from a cleaned part of a log: the next batch, and nothing of what its leader remembers of removed ones. */
-export function cleanedFetch(leader: Replica, offset: number): { gap: Entry[]; entry: Entry; more: Entry[] } {
+export function fetchFromCleanedLog(
+  leader: Replica,
+  offset: number,
+): { gap: ReplicaLogEntry[]; entry: ReplicaLogEntry; more: ReplicaLogEntry[] } {
   const { log } = leader
-  const first = Math.min(afterGap(leader, offset), log.length - 1)
-  const entry = log[first] as Entry
+  const first = Math.min(skipGap(leader, offset), log.length - 1)
+  const entry = log[first] as ReplicaLogEntry
   let end = first + 1
   while (log[end]?.offsetDelta) end += 1
   return {
     gap: Array(first - offset).fill(gapEntry(entry.epoch)),
     entry: isCleaned(entry) ? { epoch: entry.epoch, value: entry.value } : entry,
-    more: log.slice(first + 1, end) as Entry[],
+    more: log.slice(first + 1, end) as ReplicaLogEntry[],
   }
 }

@@ -1,13 +1,13 @@
 import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import type { HighWatermarkInput } from "../../rule-inputs.ts"
-import type { Behaviour, Kafka } from "../config.ts"
-import { advancedHighWatermark } from "../decisions/high-watermark.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
+import { computeHighWatermark } from "../decisions/high-watermark.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName } from "../state.ts"
-import { answerWaiting } from "./acknowledgements.ts"
+import { completeWaitingProduces } from "./acknowledgements.ts"
 import { ignoresPendingMembers, letsHighWatermarkFall } from "./leader.variants.ts"
-import { hasMinIsr, leaderInput, maximalIsr, requiredReplicas } from "./leader-input.ts"
+import { buildLeaderInput, hasMinIsr, maximalIsr, requiredReplicas } from "./leader-input.ts"
 import { logEnd } from "./log.ts"
 
 type Positions = Pick<HighWatermarkInput, "isr" | "maximalIsr" | "highWatermark" | "logEndOffset" | "logEndOffsets">
@@ -16,17 +16,22 @@ type Positions = Pick<HighWatermarkInput, "isr" | "maximalIsr" | "highWatermark"
  * A leader raises its high watermark to the smallest log end in the ISR. Brokers that a pending change adds count as members. A
  * member that is no replica any more, as at the end of a reassignment, does not (Partition.maybeIncrementLeaderHW).
  */
-function nextHighWatermark(behaviour: Behaviour, known: Positions, minInsyncReplicas: () => number): number {
+function nextHighWatermark(behaviour: BrokerBehaviour, known: Positions, minInsyncReplicas: () => number): number {
   const { isr, highWatermark, logEndOffset, logEndOffsets } = known
   const members = ignoresPendingMembers(behaviour) ? isr : known.maximalIsr
   const least = letsHighWatermarkFall(behaviour) ? 0 : highWatermark
   const ends = members.map((member) => logEndOffsets[member])
-  const next = advancedHighWatermark(least, logEndOffset, ends)
+  const next = computeHighWatermark(least, logEndOffset, ends)
   return next !== highWatermark && hasMinIsr(behaviour, isr, minInsyncReplicas) ? next : highWatermark
 }
 
 /** A leader updates its high watermark, and responds to the produce requests that waited for it. */
-export function advance(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
+export function advanceHighWatermark(
+  kafka: Kafka,
+  draft: Draft<DataPlane>,
+  broker: BrokerId,
+  partition: PartitionName,
+): void {
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership
   if (!replica || !leadership) return
@@ -40,10 +45,10 @@ export function advance(kafka: Kafka, draft: Draft<DataPlane>, broker: BrokerId,
   }
   const original = (input: HighWatermarkInput) => nextHighWatermark(behaviour, input, () => input.minInsyncReplicas)
   const next = replacedRules.highWatermark
-    ? applyRule(replacedRules, "highWatermark", leaderInput(kafka, draft, broker, partition), original)
+    ? applyRule(replacedRules, "highWatermark", buildLeaderInput(kafka, draft, broker, partition), original)
     : nextHighWatermark(behaviour, positions, () => requiredReplicas(kafka, draft, broker, partition))
   if (next !== positions.highWatermark) replica.highWatermark = next
-  answerWaiting(kafka, draft, broker, partition)
+  completeWaitingProduces(kafka, draft, broker, partition)
 }
 
 /** Whether the ISR is large enough for the high watermark to advance. If not, waiting requests can time out. */

@@ -2,12 +2,12 @@ import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import type { JoinIsrInput } from "../../rule-inputs.ts"
 import type { ReplicaPair } from "../actions/participants.ts"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { AlterPartitionError, ControllerMessage, IsrChange } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
 import { omitsBrokerEpochs } from "./follower.variants.ts"
-import { advance } from "./high-watermark.ts"
+import { advanceHighWatermark } from "./high-watermark.ts"
 import {
   acceptsDeadFollowers,
   commitsAtRejection,
@@ -15,13 +15,13 @@ import {
   joinsBeforeEpochStart,
   leavesHighWatermark,
 } from "./isr-change.variants.ts"
-import { leaderInput } from "./leader-input.ts"
+import { buildLeaderInput } from "./leader-input.ts"
 
 export type AlterPartitionResult = Extract<ControllerMessage, { kind: "AlterPartitionResponse" }>["result"]
 
 /** A follower must have reached the high watermark and the start of the leader epoch, and be alive (Partition.isFollowerInSync). */
 function isInSync(
-  behaviour: Behaviour,
+  behaviour: BrokerBehaviour,
   known: Pick<JoinIsrInput, "fetchOffset" | "highWatermark" | "leaderEpochStartOffset">,
   isEligible: () => boolean,
 ): boolean {
@@ -48,12 +48,17 @@ export function mayJoinIsr(
     return isInSync(behaviour, known, isEligible) && canChange()
   }
   if (!canChange()) return false
-  const input = { ...leaderInput(kafka, state, leader, partition), follower, fetchOffset, isEligible: isEligible() }
+  const input = {
+    ...buildLeaderInput(kafka, state, leader, partition),
+    follower,
+    fetchOffset,
+    isEligible: isEligible(),
+  }
   return applyRule(replacedRules, "joinIsr", input, (given) => isInSync(behaviour, given, () => given.isEligible))
 }
 
 /** A request for a new ISR, with what the leader knows of the partition and of its members. */
-export function isrChange(
+export function buildIsrChange(
   kafka: Kafka,
   draft: Draft<DataPlane>,
   broker: BrokerId,
@@ -91,14 +96,14 @@ export function settleIsrChange(
   if ("error" in result) {
     if (result.error !== "INELIGIBLE_REPLICA") return
     leadership.pending = null
-    if (commitsAtRejection(kafka.behaviour)) advance(kafka, draft, id, partition)
+    if (commitsAtRejection(kafka.behaviour)) advanceHighWatermark(kafka, draft, id, partition)
     return
   }
   if (result.leaderEpoch !== replica.leaderEpoch || result.partitionEpoch < replica.partitionEpoch) return
   leadership.isr = [...result.isr]
   leadership.pending = null
   replica.partitionEpoch = result.partitionEpoch
-  if (!leavesHighWatermark(kafka.behaviour)) advance(kafka, draft, id, partition)
+  if (!leavesHighWatermark(kafka.behaviour)) advanceHighWatermark(kafka, draft, id, partition)
 }
 
 export const isRetried = (error: AlterPartitionError): boolean =>

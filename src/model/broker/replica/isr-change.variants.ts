@@ -1,18 +1,19 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../state.ts"
 
 /** A mutant: one fetch is enough to join the ISR. */
-export const joinsAtAnyFetch = ({ isrExpansion }: Behaviour): boolean => isrExpansion === "anyFetch"
+export const joinsAtAnyFetch = ({ isrExpansion }: BrokerBehaviour): boolean => isrExpansion === "anyFetch"
 
 /** Before KAFKA-7128 a follower could join the ISR before it had reached the start of the leader epoch. */
-export const joinsBeforeEpochStart = ({ isrExpansion }: Behaviour): boolean => isrExpansion !== "leaderEpochStart"
+export const joinsBeforeEpochStart = ({ isrExpansion }: BrokerBehaviour): boolean => isrExpansion !== "leaderEpochStart"
 
 /** Before KAFKA-14140 a leader did not ask whether a follower was alive. */
-export const acceptsDeadFollowers = ({ ineligibleReplicas }: Behaviour): boolean => ineligibleReplicas === "accepted"
+export const acceptsDeadFollowers = ({ ineligibleReplicas }: BrokerBehaviour): boolean =>
+  ineligibleReplicas === "accepted"
 
 /** Before KAFKA-13091 a leader advanced the high watermark after a change of the ISR only at the next fetch. */
-export const leavesHighWatermark = ({ highWatermarkOnIsrChange }: Behaviour): boolean =>
+export const leavesHighWatermark = ({ highWatermarkOnIsrChange }: BrokerBehaviour): boolean =>
   highWatermarkOnIsrChange === "left"
 
 /**
@@ -25,5 +26,5 @@ export function cancelIsrChange(kafka: Kafka, draft: Draft<DataPlane>, id: Broke
 }
 
 /** A fix that no release has: a leader commits the records that have waited for a rejected ISR member (`rejected-expansion`). */
-export const commitsAtRejection = ({ highWatermarkOnRejection }: Behaviour): boolean =>
+export const commitsAtRejection = ({ highWatermarkOnRejection }: BrokerBehaviour): boolean =>
   highWatermarkOnRejection === "tried"

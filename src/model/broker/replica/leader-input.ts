@@ -1,12 +1,12 @@
 import { invariant } from "../../../support/errors.ts"
 import type { HighWatermarkInput } from "../../rule-inputs.ts"
-import { type Behaviour, type Kafka, topicConfig } from "../config.ts"
+import { type BrokerBehaviour, type Kafka, topicConfig } from "../config.ts"
 import { replicaName, topicOf } from "../names.ts"
 import type { BrokerId, DataPlane, Leadership, PartitionName } from "../state.ts"
 import { advancesBelowMinIsr, requiresMoreThanExist } from "./leader.variants.ts"
 import { logEnd } from "./log.ts"
 /** All that a leader knows. Searches are faster if a step reads less of the state, so frequent steps build this only for a replaced rule. */
-export function leaderInput(
+export function buildLeaderInput(
   kafka: Kafka,
   state: Pick<DataPlane, "brokers" | "replicas">,
   leader: BrokerId,
@@ -54,5 +54,8 @@ export function requiredReplicas(
 }
 
 /** The high watermark stays while the stored ISR is smaller than min.insync.replicas (Partition.isUnderMinIsr). */
-export const hasMinIsr = (behaviour: Behaviour, isr: readonly BrokerId[], minInsyncReplicas: () => number): boolean =>
-  advancesBelowMinIsr(behaviour) || isr.length >= minInsyncReplicas()
+export const hasMinIsr = (
+  behaviour: BrokerBehaviour,
+  isr: readonly BrokerId[],
+  minInsyncReplicas: () => number,
+): boolean => advancesBelowMinIsr(behaviour) || isr.length >= minInsyncReplicas()

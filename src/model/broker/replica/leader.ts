@@ -4,7 +4,7 @@ import { epochsWith } from "../decisions/leader-epochs.ts"
 import type { PartitionState } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane } from "../state.ts"
-import { advance } from "./high-watermark.ts"
+import { advanceHighWatermark } from "./high-watermark.ts"
 import { forgetsPositions, recordsEpochOnFirstAppend } from "./leader.variants.ts"
 import { logEnd } from "./log.ts"
 
@@ -35,5 +35,5 @@ export function becomeLeader(
     waiting: before?.waiting ?? [],
   }
   replica.fetcher = null
-  advance(kafka, draft, broker, next.partition)
+  advanceHighWatermark(kafka, draft, broker, next.partition)
 }

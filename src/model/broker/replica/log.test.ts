@@ -1,7 +1,7 @@
 import { produce } from "immer"
 import { expect, test } from "vitest"
 import type { Replica } from "../state.ts"
-import { append, emptyReplica, logEnd, restarted, truncate } from "./log.ts"
+import { append, emptyReplica, logEnd, resetAfterRestart, truncate } from "./log.ts"
 
 const written = produce(emptyReplica(7), (draft) => {
   append(draft, { epoch: 0, value: 1 })
@@ -50,7 +50,7 @@ test("a restart keeps the log and forgets the role and the high watermark", () =
     replicas: [1, 2],
     leadership: { controllerEpoch: 1, isr: [1], pending: null, startOffset: 2, followers: {}, waiting: [] },
   }
-  expect(restarted(leading)).toEqual({
+  expect(resetAfterRestart(leading)).toEqual({
     ...emptyReplica(7),
     log: written.log,
     epochs: written.epochs,

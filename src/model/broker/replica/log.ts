@@ -1,11 +1,11 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
-import type { Behaviour } from "../config.ts"
-import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsOf, epochsWith } from "../decisions/leader-epochs.ts"
-import { lastBatches } from "../decisions/producer-state.ts"
-import type { EpochEnd } from "../messages.ts"
-import type { Entry, Replica } from "../state.ts"
-import { logFrom } from "./sparse-log.ts"
+import type { BrokerBehaviour } from "../config.ts"
+import { endOffsetForEpoch, epochsBefore, epochsFrom, epochsWith, recoverEpochs } from "../decisions/leader-epochs.ts"
+import { keepLastBatches } from "../decisions/producer-state.ts"
+import type { EpochEndOffset } from "../messages.ts"
+import type { Replica, ReplicaLogEntry } from "../state.ts"
+import { newSparseLog } from "./sparse-log.ts"
 
 /** The offset that the next record gets. */
 export const logEnd = ({ log }: { readonly log: readonly unknown[] }): number => log.length
@@ -15,18 +15,18 @@ export const logEnd = ({ log }: { readonly log: readonly unknown[] }): number =>
  * ends where that one starts.
  */
 export function epochEnd(
-  behaviour: Pick<Behaviour, "epochStart">,
+  behaviour: Pick<BrokerBehaviour, "epochStart">,
   { epochs, log }: Pick<Replica, "epochs"> & { readonly log: { readonly length: number } },
   epoch: number,
-): EpochEnd | null {
+): EpochEndOffset | null {
   return isUnknownEarlyEpoch(behaviour, epochs, epoch) ? null : endOffsetForEpoch(epochs, log.length, epoch)
 }
 
 /** Appends a record. If its epoch is new to the log, the start of that epoch is recorded too. */
-export function append(replica: Draft<Replica>, entry: Entry): void {
+export function append(replica: Draft<Replica>, entry: ReplicaLogEntry): void {
   const { epoch, value, producer, content, offsetDelta } = entry
   // Copies by spread would each get a shape of their own in V8, which makes long logs slow to read.
-  const copy: Draft<Entry> = offsetDelta ? { epoch, value, offsetDelta } : { epoch, value }
+  const copy: Draft<ReplicaLogEntry> = offsetDelta ? { epoch, value, offsetDelta } : { epoch, value }
   if (content !== undefined) copy.content = current(content)
   else if (producer !== undefined)
     copy.producer = { id: producer.id, epoch: producer.epoch, sequence: producer.sequence }
@@ -39,7 +39,7 @@ export function append(replica: Draft<Replica>, entry: Entry): void {
  * Truncates the records from an offset on. The high watermark is lowered to that offset if it is above it
  * (UnifiedLog.truncateTo).
  */
-export function cut(replica: { readonly log: unknown[]; highWatermark: number }, offset: number): void {
+export function truncateRecords(replica: { readonly log: unknown[]; highWatermark: number }, offset: number): void {
   replica.log.length = Math.min(replica.log.length, offset)
   replica.highWatermark = Math.min(replica.highWatermark, offset)
 }
@@ -48,16 +48,20 @@ export function cut(replica: { readonly log: unknown[]; highWatermark: number },
  * Truncates a log and its leader epochs. Epochs that start at the new end, and so have no records, are removed as well.
  * If the offset is below the log start, the log then starts there.
  */
-export function truncate(behaviour: Pick<Behaviour, "emptyEpochs">, replica: Draft<Replica>, offset: number): void {
+export function truncate(
+  behaviour: Pick<BrokerBehaviour, "emptyEpochs">,
+  replica: Draft<Replica>,
+  offset: number,
+): void {
   const end = Math.min(offset, logEnd(replica))
   if (end < logEnd(replica) || !keepsEmptyEpochs(behaviour)) replica.epochs = epochsBefore(replica.epochs, end)
-  cut(replica, end)
+  truncateRecords(replica, end)
   if (end < replica.logStart) delete replica.deletedBatches
   replica.logStart = Math.min(replica.logStart, end)
 }
 
 /** Deletes the records below an offset that is not above the log end (UnifiedLog.maybeIncrementLogStartOffset). */
-export function startLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset: number): void {
+export function startLogAt(behaviour: BrokerBehaviour, replica: Draft<Replica>, offset: number): void {
   if (offset <= replica.logStart) return
   if (!forgetsProducers(behaviour)) rememberProducers(replica, offset)
   // Entries of transactions stand for the producers' snapshot and the index of aborts, which outlast the records.
@@ -74,12 +78,12 @@ function rememberProducers(replica: Draft<Replica>, end: number): void {
     if (entry?.producer === undefined || replica.log[offset + 1]?.offsetDelta) return []
     return [{ ...entry.producer, offset, ...(entry.offsetDelta && { offsetDelta: entry.offsetDelta }) }]
   })
-  if (deleted.length > 0) replica.deletedBatches = lastBatches([...(replica.deletedBatches ?? []), ...deleted])
+  if (deleted.length > 0) replica.deletedBatches = keepLastBatches([...(replica.deletedBatches ?? []), ...deleted])
 }
 
 /** Deletes all records, and starts an empty log at an offset (UnifiedLog.truncateFullyAndStartAt). */
-export function restartLogAt(behaviour: Behaviour, replica: Draft<Replica>, offset: number): void {
-  replica.log = logFrom(offset)
+export function restartLogAt(behaviour: BrokerBehaviour, replica: Draft<Replica>, offset: number): void {
+  replica.log = newSparseLog(offset)
   replica.logStart = offset
   delete replica.deletedBatches
   replica.epochs = []
@@ -87,7 +91,7 @@ export function restartLogAt(behaviour: Behaviour, replica: Draft<Replica>, offs
 }
 
 /** Sets the high watermark, but not above the log end or below the log start (UnifiedLog.updateHighWatermark). */
-export function setHighWatermark(behaviour: Behaviour, replica: Draft<Replica>, highWatermark: number): void {
+export function setHighWatermark(behaviour: BrokerBehaviour, replica: Draft<Replica>, highWatermark: number): void {
   const least = staysBelowLogStart(behaviour) ? 0 : replica.logStart
   replica.highWatermark = Math.max(least, Math.min(highWatermark, logEnd(replica)))
 }
@@ -96,9 +100,9 @@ export function setHighWatermark(behaviour: Behaviour, replica: Draft<Replica>, 
  * A loss of power takes the last batch of a log. The file of leader epochs may be lost too, so the epochs are read
  * again from the records (LogSegment.recover).
  */
-export function recoverWithoutTail(behaviour: Behaviour, replica: Draft<Replica>): void {
+export function recoverWithoutTail(behaviour: BrokerBehaviour, replica: Draft<Replica>): void {
   truncate(behaviour, replica, Math.max(replica.logStart, logEnd(replica) - 1 - (replica.log.at(-1)?.offsetDelta ?? 0)))
-  const epochs = epochsOf(replica.log)
+  const epochs = recoverEpochs(replica.log)
   replica.epochs = skipsEpochZero(behaviour) ? epochs.filter(({ epoch }) => epoch > 0) : epochs
 }
 
@@ -121,7 +125,7 @@ export const emptyReplica = (topicId: number): Replica => ({
  * A replica after a restart of its broker. The log is unchanged. Its role and its high watermark are unknown
  * (`kafka.restart`).
  */
-export const restarted = (replica: Replica): Replica => ({
+export const resetAfterRestart = (replica: Replica): Replica => ({
   ...emptyReplica(replica.topicId),
   log: replica.log,
   logStart: replica.logStart,
@@ -132,19 +136,20 @@ export const restarted = (replica: Replica): Replica => ({
 
 /** Before KAFKA-7415 a log did not know where an epoch before its first one ends. */
 const isUnknownEarlyEpoch = (
-  { epochStart }: Pick<Behaviour, "epochStart">,
+  { epochStart }: Pick<BrokerBehaviour, "epochStart">,
   epochs: Replica["epochs"],
   epoch: number,
 ): boolean => epochStart === "onFirstAppend" && epochs[0] !== undefined && epoch < epochs[0].epoch
 
 /** Before KAFKA-10706 epochs without records stayed when a log was truncated to its end. */
-const keepsEmptyEpochs = ({ emptyEpochs }: Pick<Behaviour, "emptyEpochs">): boolean => emptyEpochs === "kept"
+const keepsEmptyEpochs = ({ emptyEpochs }: Pick<BrokerBehaviour, "emptyEpochs">): boolean => emptyEpochs === "kept"
 
 /** Older brokers forgot an idempotent producer when retention had deleted its records. */
-const forgetsProducers = ({ producerState }: Behaviour): boolean => producerState !== "kept"
+const forgetsProducers = ({ producerState }: BrokerBehaviour): boolean => producerState !== "kept"
 
 /** Before KAFKA-9491 the high watermark could be below the log start. */
-const staysBelowLogStart = ({ highWatermarkBelowLogStart }: Behaviour): boolean => highWatermarkBelowLogStart === "kept"
+const staysBelowLogStart = ({ highWatermarkBelowLogStart }: BrokerBehaviour): boolean =>
+  highWatermarkBelowLogStart === "kept"
 
 /** Before KAFKA-10432 a recovered log lost epoch 0. */
-const skipsEpochZero = ({ epochRecovery }: Behaviour): boolean => epochRecovery === "withoutEpochZero"
+const skipsEpochZero = ({ epochRecovery }: BrokerBehaviour): boolean => epochRecovery === "withoutEpochZero"

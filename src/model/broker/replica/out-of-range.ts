@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { LogRange } from "../messages.ts"
 import type { Replica } from "../state.ts"
 import { logEnd, restartLogAt } from "./log.ts"
@@ -22,4 +22,4 @@ export function truncateToRange(kafka: Kafka, replica: Draft<Replica>, id: Follo
 }
 
 /** Before KAFKA-2143 a follower deleted its log even if its offset was in range by then. */
-const alwaysStartsOver = ({ outOfRange }: Behaviour): boolean => outOfRange === "startsOver"
+const alwaysStartsOver = ({ outOfRange }: BrokerBehaviour): boolean => outOfRange === "startsOver"

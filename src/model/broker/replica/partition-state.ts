@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { PartitionState } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, Replica } from "../state.ts"
@@ -67,10 +67,10 @@ export function takeIntoUse(
 }
 
 /** Before KIP-516 a broker could not tell a new topic from a deleted one of the same name. */
-export const lacksTopicIds = ({ topicIds }: Behaviour): boolean => topicIds === "off"
+export const lacksTopicIds = ({ topicIds }: BrokerBehaviour): boolean => topicIds === "off"
 
 /** Before KAFKA-1647 a follower did not take its log into use while the leader was dead. */
-const needsLiveLeaderForLog = ({ deadLeader }: Behaviour): boolean => deadLeader === "createsNoLog"
+const needsLiveLeaderForLog = ({ deadLeader }: BrokerBehaviour): boolean => deadLeader === "createsNoLog"
 
 /**
  * Before KAFKA-10314 a broker with a failed disk created no log for a partition that moved to it, because the log could be on that

@@ -1,9 +1,9 @@
-import type { Behaviour, Kafka } from "../config.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
 import type { ClientMessage, ConsumerResult, FetchError } from "../messages.ts"
 import { replicaName } from "../names.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../state.ts"
 import { logEnd } from "./log.ts"
-import { requestError } from "./serve-follower.ts"
+import { findRequestError } from "./serve-follower.ts"
 
 type Brokers = Pick<DataPlane, "replicas" | "metadata">
 type Fetch = Pick<Extract<ClientMessage, { kind: "ConsumerFetch" }>, "partition" | "offset" | "leaderEpoch"> & {
@@ -19,10 +19,12 @@ type LatestOffset = Extract<ClientMessage, { kind: "ListOffsetsResponse" }>["res
  */
 export function readRecord(kafka: Kafka, state: Brokers, broker: BrokerId, fetch: Fetch): ConsumerResult {
   const replica = state.replicas[replicaName(broker, fetch.partition)] ?? null
-  const error = consumerError(kafka, replica, fetch)
+  const error = findConsumerError(kafka, replica, fetch)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   const preferred =
-    kafka.behaviour.consumerReplica === "follower" ? preferredReplica(kafka, state, broker, replica, fetch) : null
+    kafka.behaviour.consumerReplica === "follower"
+      ? findPreferredReadReplica(kafka, state, broker, replica, fetch)
+      : null
   if (preferred !== null) return { preferred }
   const { logStart } = replica
   if (fetch.offset < logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE", logStart }
@@ -38,12 +40,12 @@ const fetchEnd = ({ transactions }: Partial<Pick<Kafka, "transactions">>, replic
   transactions?.fetchEnd(replica) ?? replica.highWatermark
 
 /** The error with which a broker rejects a consumer. A follower rejects unless consumers may read from followers. */
-function consumerError(
+function findConsumerError(
   kafka: Kafka,
   replica: Replica | null,
   { leaderEpoch, takesFollower }: Fetch,
 ): FetchError | null {
-  const error = requestError(replica, leaderEpoch)
+  const error = findRequestError(replica, leaderEpoch)
   const canRead =
     replica !== null && !replica.isOffline && (takesFollower ?? kafka.behaviour.consumerReplica === "follower")
   return error === "NOT_LEADER" && canRead ? null : error
@@ -54,7 +56,7 @@ function consumerError(
  * the longest log. It is as if exactly these were in the consumer's rack (ReplicaManager.findPreferredReadReplica,
  * RackAwareReplicaSelector).
  */
-function preferredReplica(
+function findPreferredReadReplica(
   kafka: Kafka,
   state: Brokers,
   leader: BrokerId,
@@ -80,14 +82,14 @@ function preferredReplica(
  * (Partition.fetchOffsetForTimestamp).
  */
 export function latestOffset(
-  kafka: { readonly behaviour: Pick<Behaviour, "latestOffset"> } & Partial<Pick<Kafka, "transactions">>,
+  kafka: { readonly behaviour: Pick<BrokerBehaviour, "latestOffset"> } & Partial<Pick<Kafka, "transactions">>,
   replica: Replica | null,
   leaderEpoch: number,
 ): LatestOffset {
-  const error = requestError(replica, leaderEpoch)
+  const error = findRequestError(replica, leaderEpoch)
   if (error !== null || !replica?.leadership) return { error: error ?? "NOT_LEADER" }
   const isBehind = replica.highWatermark < replica.leadership.startOffset
-  if (isBehind && !answersBeforeEpochStart(kafka.behaviour)) return { error: "OFFSET_NOT_AVAILABLE" }
+  if (isBehind && !respondsBeforeEpochStart(kafka.behaviour)) return { error: "OFFSET_NOT_AVAILABLE" }
   return { topicId: replica.topicId, latest: fetchEnd(kafka, replica) }
 }
 
@@ -99,15 +101,15 @@ export function leadingReplica(
   leaderEpoch: number,
 ): Replica | null {
   const replica = state.replicas[replicaName(leader, partition)] ?? null
-  return requestError(replica, leaderEpoch) === null ? replica : null
+  return findRequestError(replica, leaderEpoch) === null ? replica : null
 }
 
 /** A mutant: consumers read above the high watermark. */
-const readsUncommitted = ({ consumerReads }: Behaviour): boolean => consumerReads === "logEnd"
+const readsUncommitted = ({ consumerReads }: BrokerBehaviour): boolean => consumerReads === "logEnd"
 
 /** Before KAFKA-14372 a leader could send a consumer to a follower outside the ISR. */
-const prefersAnyFollower = ({ preferredFollowers }: Behaviour): boolean => preferredFollowers === "any"
+const prefersAnyFollower = ({ preferredFollowers }: BrokerBehaviour): boolean => preferredFollowers === "any"
 
 /** Before KIP-207 (KAFKA-2334) a new leader returned its high watermark at once, so the latest offset could fall. */
-const answersBeforeEpochStart = (behaviour: Pick<Behaviour, "latestOffset">): boolean =>
+const respondsBeforeEpochStart = (behaviour: Pick<BrokerBehaviour, "latestOffset">): boolean =>
   behaviour.latestOffset === "anyTime"

@@ -1,10 +1,10 @@
 import type { Draft } from "immer"
-import type { Behaviour, Kafka } from "../config.ts"
-import type { EpochEnd, FetchError, FetchMessage, LogRange } from "../messages.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
+import type { EpochEndOffset, FetchError, FetchMessage, LogRange } from "../messages.ts"
 import { replicaName } from "../names.ts"
-import type { BrokerId, DataPlane, Entry, Replica } from "../state.ts"
-import { cleanedFetch, isCleaned } from "./gaps.ts"
-import { advance } from "./high-watermark.ts"
+import type { BrokerId, DataPlane, Replica, ReplicaLogEntry } from "../state.ts"
+import { fetchFromCleanedLog, isCleaned } from "./gaps.ts"
+import { advanceHighWatermark } from "./high-watermark.ts"
 import { mayJoinIsr } from "./isr-change.ts"
 import { epochEnd, logEnd } from "./log.ts"
 import {
@@ -28,13 +28,13 @@ interface ReceivedFetch {
  * The leader's response to a follower's fetch: the next record, or where the logs diverge. They diverge if the leader lacks the
  * follower's last epoch, or has fewer records of it. The high watermark does not count this fetch yet (Partition.fetchRecords).
  */
-export function answerFetch(
-  behaviour: Behaviour,
+export function serveFollowerFetch(
+  behaviour: BrokerBehaviour,
   replica: Replica | null,
   follower: BrokerId,
   fetch: Fetch,
 ): FetchResult {
-  const error = requestError(replica, fetch.leaderEpoch, fetch.topicId)
+  const error = findRequestError(replica, fetch.leaderEpoch, fetch.topicId)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   if (!replica.replicas.includes(follower) && !servesRemovedReplicas(behaviour))
     return { error: "UNKNOWN_LEADER_EPOCH" }
@@ -49,12 +49,12 @@ export function answerFetch(
   }
   if (fetch.offset < replica.logStart || fetch.offset > logEnd(replica)) return { error: "OFFSET_OUT_OF_RANGE" }
   const fetched = { entry: replica.log[fetch.offset] ?? null, highWatermark, logStart }
-  if (isCleaned(fetched.entry)) return { ...fetched, ...cleanedFetch(replica, fetch.offset) }
+  if (isCleaned(fetched.entry)) return { ...fetched, ...fetchFromCleanedLog(replica, fetch.offset) }
   let end = fetch.offset + 1
   while (replica.log[end]?.offsetDelta) end += 1
   return end === fetch.offset + 1
     ? fetched
-    : Object.assign(fetched, { more: replica.log.slice(fetch.offset + 1, end) as Entry[] })
+    : Object.assign(fetched, { more: replica.log.slice(fetch.offset + 1, end) as ReplicaLogEntry[] })
 }
 
 /**
@@ -76,14 +76,14 @@ export function updateFollower(
   if (mayJoinIsr(kafka, draft, replica, { follower, leader, partition: fetch.partition })) {
     kafka.storedIsr.change(kafka, draft, leader, fetch.partition, [...replica.leadership.isr, follower])
   }
-  advance(kafka, draft, leader, fetch.partition)
+  advanceHighWatermark(kafka, draft, leader, fetch.partition)
 }
 
 /**
  * The error with which a replica rejects a request in a leader epoch, or null if it does not. An epoch of null is not
  * checked (Partition.checkCurrentLeaderEpoch). A request about another topic of the same name is sent again later.
  */
-export function requestError(
+export function findRequestError(
   replica: Replica | null,
   leaderEpoch: number | null,
   topicId: number | undefined = replica?.topicId,
@@ -95,27 +95,27 @@ export function requestError(
 }
 
 /** The response to a follower that asks where the leader's log starts and ends. */
-export function answerRange(
-  behaviour: Behaviour,
+export function serveLogRange(
+  behaviour: BrokerBehaviour,
   replica: Replica | null,
   { leaderEpoch, topicId }: Extract<FetchMessage, { kind: "ListOffsets" }>,
 ): { error: FetchError } | LogRange {
-  const error = requestError(replica, leaderEpoch, topicId)
+  const error = findRequestError(replica, leaderEpoch, topicId)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   return { logStart: replica.logStart, logEnd: logEnd(replica), ...producerSnapshot(behaviour, replica) }
 }
 
 /** The response to a follower or consumer that asks where an epoch ends. */
-export function answerEpochEnd(
-  behaviour: Behaviour,
+export function serveEpochEnd(
+  behaviour: BrokerBehaviour,
   replica: Replica | null,
   {
     leaderEpoch,
     epoch,
     topicId,
   }: Pick<Extract<FetchMessage, { kind: "OffsetsForLeaderEpoch" }>, "leaderEpoch" | "epoch" | "topicId">,
-): { error: FetchError } | { end: EpochEnd | null } {
-  const error = requestError(replica, leaderEpoch, topicId)
+): { error: FetchError } | { end: EpochEndOffset | null } {
+  const error = findRequestError(replica, leaderEpoch, topicId)
   if (error !== null || replica === null) return { error: error ?? "NOT_LEADER" }
   return { end: epochEnd(behaviour, replica, epoch) }
 }
@@ -126,19 +126,19 @@ export function answerEpochEnd(
  * log start is behind. In Kafka the wait ends after a timeout, so a follower learns of a new high watermark no later
  * than that.
  */
-export function isAnsweredNow(
+export function canRespondNow(
   kafka: Kafka,
   state: Pick<DataPlane, "replicas" | "brokers" | "metadata">,
   { follower, leader, fetch }: ReceivedFetch,
 ): boolean {
   const replica = state.replicas[replicaName(leader, fetch.partition)] ?? null
-  const result = answerFetch(kafka.behaviour, replica, follower, fetch)
+  const result = serveFollowerFetch(kafka.behaviour, replica, follower, fetch)
   if (!("entry" in result) || result.entry !== null) return true
   const leadership = replica?.leadership
   if (!replica || !leadership) return true
   if (leadership.followers[follower] !== fetch.offset) return true
-  const copy = state.replicas[replicaName(follower, fetch.partition)]
-  if ((copy?.highWatermark ?? 0) < Math.min(replica.highWatermark, fetch.offset)) return true
-  if ((copy?.logStart ?? 0) < replica.logStart) return true
+  const followerReplica = state.replicas[replicaName(follower, fetch.partition)]
+  if ((followerReplica?.highWatermark ?? 0) < Math.min(replica.highWatermark, fetch.offset)) return true
+  if ((followerReplica?.logStart ?? 0) < replica.logStart) return true
   return mayJoinIsr(kafka, state, replica, { follower, leader, partition: fetch.partition })
 }

@@ -1,18 +1,22 @@
-import type { Behaviour } from "../config.ts"
+import type { BrokerBehaviour } from "../config.ts"
 import type { Replica } from "../state.ts"
 
 /** Before KAFKA-1097 a leader served a broker that was no replica of the partition any more. */
-export const servesRemovedReplicas = ({ removedReplicaFetch }: Behaviour): boolean => removedReplicaFetch === "counted"
+export const servesRemovedReplicas = ({ removedReplicaFetch }: BrokerBehaviour): boolean =>
+  removedReplicaFetch === "counted"
 
 /** Before KAFKA-12996 the leader did not reject a fetch below its log start if the logs had also diverged. */
-export const divergesBelowLogStart = ({ divergingBelowLogStart }: Behaviour): boolean =>
+export const divergesBelowLogStart = ({ divergingBelowLogStart }: BrokerBehaviour): boolean =>
   divergingBelowLogStart === "diverging"
 
 /** Before KAFKA-13141 the leader took the fetch offset for the follower's log end even if the logs had diverged. */
-export const countsDivergingFetches = ({ divergingFetch }: Behaviour): boolean => divergingFetch === "counted"
+export const countsDivergingFetches = ({ divergingFetch }: BrokerBehaviour): boolean => divergingFetch === "counted"
 
 /** A fix that no release has: a leader sends its producer state along with its log start offset. */
-export const producerSnapshot = (behaviour: Behaviour, { deletedBatches }: Replica): Pick<Replica, "deletedBatches"> =>
+export const producerSnapshot = (
+  behaviour: BrokerBehaviour,
+  { deletedBatches }: Replica,
+): Pick<Replica, "deletedBatches"> =>
   deletedBatches && behaviour.producerSnapshot === "copied"
     ? { deletedBatches: deletedBatches.map((batch) => ({ ...batch })) }
     : {}

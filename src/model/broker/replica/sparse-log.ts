@@ -7,7 +7,7 @@
 const nullsMax = 256
 
 /** A log whose entries begin at an offset. */
-export function logFrom<Entry>(start: number, entries: readonly Entry[] = []): (Entry | null)[] {
+export function newSparseLog<Entry>(start: number, entries: readonly Entry[] = []): (Entry | null)[] {
   const log: (Entry | null)[] = []
   for (let at = Math.max(0, start - nullsMax); at < start; at += 1) log[at] = null
   for (const entry of entries) log.push(entry)
@@ -15,7 +15,7 @@ export function logFrom<Entry>(start: number, entries: readonly Entry[] = []): (
 }
 
 /** The first offset after the holes. A reader of a whole log begins there. */
-export function firstKept(log: readonly unknown[]): number {
+export function findFirstKept(log: readonly unknown[]): number {
   let low = 0
   let high = log[0] === undefined ? log.length : 0
   while (low < high) {

@@ -1,6 +1,6 @@
 import type { ProcessName } from "../../network/state.ts"
 import type { BrokerId } from "../ids.ts"
-import type { EpochEnd } from "../messages.ts"
+import type { EpochEndOffset } from "../messages.ts"
 
 /**
  * How an idempotent producer numbers a record: by its id, its producer epoch, and a sequence number in the partition.
@@ -16,7 +16,7 @@ export interface ProducerStamp {
 /**
  * One record in a log: the leader epoch in which it was appended, the number of the record, and its producer's stamp.
  */
-export interface Entry {
+export interface ReplicaLogEntry {
   readonly epoch: number
   readonly value: number
   readonly producer?: ProducerStamp
@@ -32,7 +32,7 @@ export interface Entry {
 }
 
 /** A batch that was deleted from a log, as the broker remembers it to recognize a retry. */
-export interface DeletedBatch extends ProducerStamp, Pick<Entry, "offsetDelta"> {
+export interface DeletedBatch extends ProducerStamp, Pick<ReplicaLogEntry, "offsetDelta"> {
   /** The offset and the stamp are those of its last record. */
   readonly offset: number
 }
@@ -56,7 +56,7 @@ interface PendingIsr {
 }
 
 /** The fetcher of a follower, for one partition. */
-export interface Fetcher {
+export interface ReplicaFetcher {
   /**
    * - `truncating`: asks the leader where its last epoch ends.
    * - `fetching`: asks for the next record.
@@ -92,7 +92,7 @@ export interface Leadership {
 export interface Replica {
   readonly topicId: number
   /** The records by offset. Entries below the log start are null, except those of transactions. */
-  readonly log: readonly (Entry | null)[]
+  readonly log: readonly (ReplicaLogEntry | null)[]
   /** The offset of the first record that is kept. */
   readonly logStart: number
   /** The last deleted batches of idempotent producers, the oldest first. Absent before there are any. */
@@ -114,10 +114,10 @@ export interface Replica {
   readonly partitionEpoch: number
   readonly replicas: readonly BrokerId[]
   readonly leadership: Leadership | null
-  readonly fetcher: Fetcher | null
+  readonly fetcher: ReplicaFetcher | null
   /**
    * Where the replica must still truncate, by a response of its former leader. It does so whatever its role is by then.
    * Only under the old behaviour that allows late truncation (KAFKA-13207).
    */
-  readonly truncatesTo?: EpochEnd
+  readonly truncatesTo?: EpochEndOffset
 }

@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import { applyRule } from "../../apply-rule.ts"
 import type { TruncateInput } from "../../rule-inputs.ts"
-import type { Behaviour, Kafka } from "../config.ts"
-import { truncationPoint } from "../decisions/leader-epochs.ts"
+import type { BrokerBehaviour, Kafka } from "../config.ts"
+import { findTruncationPoint } from "../decisions/leader-epochs.ts"
 import type { Replica } from "../state.ts"
 import { trustsEpochEnd } from "./fetch-result.variants.ts"
 import { alwaysTruncatesToHighWatermark, neverTruncates } from "./follower.variants.ts"
@@ -10,16 +10,17 @@ import { epochEnd, logEnd, truncate } from "./log.ts"
 
 export type FollowerId = Pick<TruncateInput, "follower" | "partition">
 
-type Occasion = Pick<TruncateInput, "reason"> & Partial<Pick<TruncateInput, "leaderEpochEnd" | "leaderLogEndOffset">>
+type TruncationCause = Pick<TruncateInput, "reason"> &
+  Partial<Pick<TruncateInput, "leaderEpochEnd" | "leaderLogEndOffset">>
 
 /** `complete` is false if the follower must ask about an earlier epoch before it can fetch. */
-type Truncation = ReturnType<typeof truncationPoint>
+type Truncation = ReturnType<typeof findTruncationPoint>
 
 /**
  * A follower truncates to where its log starts to differ from the leader's, given where an epoch ends at the leader. If either
  * log lacks the epochs for that, it truncates to its high watermark. Null if it leaves its log alone.
  */
-function findTruncation(behaviour: Behaviour, input: TruncateInput): Truncation | null {
+function findTruncation(behaviour: BrokerBehaviour, input: TruncateInput): Truncation | null {
   const { reason, epochs, highWatermark, logEndOffset, leaderEpochEnd, leaderLogEndOffset } = input
   const to = (offset: number): Truncation => ({ offset: Math.min(offset, logEndOffset), complete: true })
   if (reason === "outOfRange") return to(leaderLogEndOffset ?? logEndOffset)
@@ -29,7 +30,7 @@ function findTruncation(behaviour: Behaviour, input: TruncateInput): Truncation 
   if (leaderEpochEnd === null) return to(highWatermark)
   if (trustsEpochEnd(behaviour)) return to(leaderEpochEnd.endOffset)
   const end = epochEnd(behaviour, { epochs, log: { length: logEndOffset } }, leaderEpochEnd.epoch)
-  return truncationPoint({ end, logEnd: logEndOffset }, leaderEpochEnd)
+  return findTruncationPoint({ end, logEnd: logEndOffset }, leaderEpochEnd)
 }
 
 /** Truncates a follower's log as far as the rule says. Returns whether the follower can fetch now. */
@@ -37,7 +38,7 @@ export function truncateFollower(
   { behaviour, replacedRules }: Kafka,
   replica: Draft<Replica>,
   { follower, partition }: FollowerId,
-  { reason, leaderEpochEnd = null, leaderLogEndOffset = null }: Occasion,
+  { reason, leaderEpochEnd = null, leaderLogEndOffset = null }: TruncationCause,
 ): boolean {
   const input: TruncateInput = {
     partition,

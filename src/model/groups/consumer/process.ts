@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { noteFatal } from "../causes.ts"
 import type { ConsumerSettings, GroupsConfig } from "../config.ts"
 import type { Identity } from "../coordinator/group.ts"
@@ -78,11 +78,14 @@ export function doFirst({ own }: Process, ...tasks: readonly Task[]): void {
 export const revoke = ({ settings }: Seen, partitions: readonly PartitionName[]): Task[] =>
   partitions.length === 0
     ? []
-    : those<Task>([settings.commitOnRevoke, { does: "commit", partitions }], [true, { does: "revoked", partitions }])
+    : selectWhere<Task>(
+        [settings.commitOnRevoke, { does: "commit", partitions }],
+        [true, { does: "revoked", partitions }],
+      )
 
 /** The automatic commit before a rebalance, and at the end. */
 export const lastCommit = ({ settings, own, rules }: Seen): Task[] =>
-  those<Task>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
+  selectWhere<Task>([settings.autoCommit && !skipsLastCommit(rules), { does: "commit", partitions: own.owned }])
 
 export function closeConnection({ connection }: Process): void {
   if (connection.calls.length > 0) connection.number += 1

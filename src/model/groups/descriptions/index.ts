@@ -2,7 +2,7 @@ import type { Step } from "../../../engine/model.ts"
 import type { Happening, Story } from "../../../engine/story.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { indexOf } from "../../broker/names.ts"
-import { type Deeds, deedIn, listed, type StoryPart } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction, joinWithAnd, type TimelinePart } from "../../story-parts.ts"
 import { nextCall } from "../actions/coordinator.ts"
 import { seenIn } from "../consumer/process.ts"
 import type { Group } from "../coordinator/group.ts"
@@ -21,7 +21,7 @@ function subjectOf(lane: Lane, broker: BrokerId | undefined): string {
   return lane === "group" ? "the group coordinator" : "the coordinator"
 }
 
-const deeds: Deeds = {
+const deeds: ActionDescriptions = {
   StartConsumer: ["consumer {consumer}", "starts"],
   CloseConsumer: ["consumer {consumer}", "closes"],
   CrashConsumer: ["consumer {consumer}", "crashes"],
@@ -62,7 +62,7 @@ const deeds: Deeds = {
 export const groupStory = (
   world: GroupWorld,
   lane: Lane = "coordinator",
-): StoryPart<Grouped> & Pick<Story<Grouped>, "summary"> => ({
+): TimelinePart<Grouped> & Pick<Story<Grouped>, "summary"> => ({
   summary: (state) =>
     Object.fromEntries([
       ...world.names.map((name) => [`consumer ${name}`, consumerCell(world, state.consumers[name] as Consumer)]),
@@ -113,7 +113,7 @@ function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grou
     coordinator: subjectOf(lane, broker),
     request: connection?.calls[0]?.request.kind ?? "request",
     late: connection?.late?.kind ?? "request",
-    topics: listed(after.consumers[consumer]?.topics ?? []),
+    topics: joinWithAnd(after.consumers[consumer]?.topics ?? []),
     record: recordInHand(before, consumer),
     polled: recordInHand(after, consumer),
     limit: config.consumers[consumer]?.client === "kafkajs" ? "its session timeout" : "max.poll.interval.ms",
@@ -126,7 +126,7 @@ function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grou
     HandleLateGroupRequest: { from: client, to: server, says: fields.late },
     ReceiveGroupAnswer: { from: server, to: client, says: `${fields.request} response` },
   }[step.action]
-  return deedIn(deeds, { ...step, choice: { ...choice, ...fields } }).map((deed) => ({
+  return describeAction(deeds, { ...step, choice: { ...choice, ...fields } }).map((deed) => ({
     ...deed,
     ...(arrow && { arrow }),
   }))

@@ -1,7 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import type { Step } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { listed, those } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import { holdersIn } from "../codec.ts"
 import type { Seen } from "../consumer/process.ts"
 import { type Group, type Offsets, partitionsIn } from "../coordinator/group.ts"
@@ -9,7 +9,7 @@ import type { GroupEntry } from "../coordinator/records.ts"
 import { consumerOf, without } from "../state.ts"
 
 const offsetsText = (offsets: Offsets, partitions: readonly PartitionName[]): string =>
-  listed(partitions.map((one) => `offset ${offsets[one]} of ${one}`))
+  joinWithAnd(partitions.map((one) => `offset ${offsets[one]} of ${one}`))
 
 /** What a coordinator has changed, as clauses without their subject. */
 export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): readonly string[] {
@@ -25,19 +25,19 @@ export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): r
     const had = old.find((one) => one.memberId === memberId)?.held ?? []
     const gained = without(held, had)
     const freed = without(had, held)
-    return those(
-      [freed.length > 0, `revokes ${listed(freed)} from ${consumerOf(memberId)}`],
-      [gained.length > 0, `assigns ${listed(gained)} to ${consumerOf(memberId)}`],
+    return selectWhere(
+      [freed.length > 0, `revokes ${joinWithAnd(freed)} from ${consumerOf(memberId)}`],
+      [gained.length > 0, `assigns ${joinWithAnd(gained)} to ${consumerOf(memberId)}`],
     )
   })
   return [
-    ...those(
+    ...selectWhere(
       [
         old.length > 0 && before.group?.type !== group?.type,
         `converts the group to ${group?.type === "classic" ? "the classic protocol" : "KIP-848"}`,
       ],
-      [gone.length > 0, `removes ${listed(gone)}`],
-      [come.length > 0, `admits ${listed(come)}`],
+      [gone.length > 0, `removes ${joinWithAnd(gone)}`],
+      [come.length > 0, `admits ${joinWithAnd(come)}`],
       [stateOf(group) === "PreparingRebalance" && stateOf(before.group) !== stateOf(group), "begins a rebalance"],
       [committed.length > 0, `stores ${offsetsText(offsets, committed)}`],
     ),
@@ -59,17 +59,17 @@ export function consumerNews(before: Seen, { own, connection, settings }: Seen, 
     connection.calls.at(-1)?.request
   const reported = sent && sent.kind === "ConsumerGroupHeartbeat" && sent.memberEpoch > 0 ? sent.owned : null
   const hasProcessed = action === "ProcessRecord" && !sameData(before.own.tasks, own.tasks)
-  return those(
+  return selectWhere(
     [error !== "NONE" && error !== "MEMBER_ID_REQUIRED", `gets ${error} for its ${call?.request.kind}`],
     [own.status === "failed" && before.own.status !== "failed", "fails"],
     [own.isOverdue && !before.own.isOverdue && own.phase === "unjoined", "leaves the group"],
     [hasProcessed && own.phase === "unjoined", "cannot commit it"],
     [
       gone.length > 0 && own.status === "running",
-      `${before.own.tasks[0]?.does === "lost" ? "loses" : "releases"} ${listed(gone)}`,
+      `${before.own.tasks[0]?.does === "lost" ? "loses" : "releases"} ${joinWithAnd(gone)}`,
     ],
-    [gained.length > 0, `acquires ${listed(gained)}`],
-    [reported, `reports that it has ${listed(reported ?? []) || "nothing"}`],
+    [gained.length > 0, `acquires ${joinWithAnd(gained)}`],
+    [reported, `reports that it has ${joinWithAnd(reported ?? []) || "nothing"}`],
     [
       started.some((one) => offsets && !(one in offsets)),
       `finds no committed offset, and resets to ${settings.offsetReset}`,

@@ -1,4 +1,4 @@
-import { listed, those } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import { type GroupsConfig, shareAssignor } from "../config.ts"
 
 const clientNames = { java: "Kafka's Java client", librdkafka: "librdkafka", kafkajs: "kafkajs" }
@@ -6,7 +6,7 @@ const clientNames = { java: "Kafka's Java client", librdkafka: "librdkafka", kaf
 /** A verdict names the clients that it is about, and the consumers that cannot all be members. */
 export function notesOnClients(config: GroupsConfig): readonly string[] {
   const all = Object.values(config.consumers)
-  const clients = listed([...new Set(all.map(({ client }) => clientNames[client]))])
+  const clients = joinWithAnd([...new Set(all.map(({ client }) => clientNames[client]))])
   return [
     all.every(({ client }) => client === "java")
       ? `The consumers behave like ${clients}. Other clients commit at other moments.`
@@ -32,16 +32,16 @@ function conflictsIn(config: GroupsConfig): readonly string[] {
   return [
     ...refused.map(
       (name) =>
-        `Consumer ${name} fails with INCONSISTENT_GROUP_PROTOCOL if it joins ${listed(members)}, because they share no assignor.`,
+        `Consumer ${name} fails with INCONSISTENT_GROUP_PROTOCOL if it joins ${joinWithAnd(members)}, because they share no assignor.`,
     ),
-    ...those(
+    ...selectWhere(
       [
         first.length > (group.maxSize ?? first.length),
-        `The group has room for ${group.maxSize} of ${listed(first)}. Any further one fails with GROUP_MAX_SIZE_REACHED.`,
+        `The group has room for ${group.maxSize} of ${joinWithAnd(first)}. Any further one fails with GROUP_MAX_SIZE_REACHED.`,
       ],
       [
         rivals.length > 0,
-        `Consumers ${listed(rivals)} start with a shared instance id. Only one can keep it, and the others fail.`,
+        `Consumers ${joinWithAnd(rivals)} start with a shared instance id. Only one can keep it, and the others fail.`,
       ],
     ),
   ]

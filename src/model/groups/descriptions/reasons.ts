@@ -1,5 +1,5 @@
 import type { Where } from "../../../engine/property.ts"
-import { filled } from "../../story-parts.ts"
+import { fillTemplate } from "../../story-parts.ts"
 import { type Grouped, type GroupWorld, latestGroup } from "../state.ts"
 
 const places: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const places: Readonly<Record<string, string>> = {
 }
 
 export const groupPlace = (where: Where, property: string): string | undefined =>
-  filled(places[property] ?? "{none}", where)
+  fillTemplate(places[property] ?? "{none}", where)
 
 /** The cause and the fix, where a user's own settings violate a property. */
 export function groupReasons(world: GroupWorld, state: Grouped, where: Where, property: string): readonly string[] {

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { most } from "../../budgets.ts"
+import { budgetSchema } from "../../budgets.ts"
 import { choice } from "../../choice.ts"
 import { transactionsSection } from "../../transactions/config.ts"
 import { promptActions } from "../../transactions/layer.ts"
@@ -27,8 +27,11 @@ const budgets = ofGroups.budgets
       .unwrap()
       .omit({ transactionsBegun: true, producerStarts: true, producerCrashes: true, rebalances: true, reads: true })
       .shape,
-    lateRequests: most(0, "A consumer or a producer sends a request again. The first one can arrive at any later time"),
-    leaderChanges: most(0, "Another broker becomes the group coordinator, or leads the output partition"),
+    lateRequests: budgetSchema(
+      0,
+      "A consumer or a producer sends a request again. The first one can arrive at any later time",
+    ),
+    leaderChanges: budgetSchema(0, "Another broker becomes the group coordinator, or leads the output partition"),
   })
 
 /** What happens at once, for each value of `prompt`. */

@@ -1,10 +1,17 @@
 import type { Story } from "../../../engine/story.ts"
-import { combined, type Deeds, deedIn, filled, type StoryPart, those } from "../../story-parts.ts"
+import {
+  type ActionDescriptions,
+  combineTimelines,
+  describeAction,
+  fillTemplate,
+  selectWhere,
+  type TimelinePart,
+} from "../../story-parts.ts"
 import { oneLogStory } from "../../transactions/one-log/descriptions.ts"
 import { groupStory, recordInHand } from "../descriptions/index.ts"
 import { type ExactlyOnce, type ExactlyOnceWorld, producerOf } from "./world.ts"
 
-const deeds: Deeds = {
+const deeds: ActionDescriptions = {
   InitTransactions: ["consumer {consumer}", "starts producer {producer}"],
   ProcessAndCommit: ["consumer {consumer}", "processes {record} with producer {producer}"],
   ProcessAndAbort: ["consumer {consumer}", "processes {record} with producer {producer}, but will abort"],
@@ -23,7 +30,7 @@ const places: Readonly<Record<string, string>> = {
 const routine =
   /^(adds |begins t|appends a record|asks to commit|writes (Empty|Prepare|Complete)|accepts the InitProducerId.*no epoch|sends the \w+ marker|gets epoch|learns that|reports that|finds no committed)/
 
-const withoutRoutine = (story: StoryPart<ExactlyOnce>): StoryPart<ExactlyOnce> => ({
+const withoutRoutine = (story: TimelinePart<ExactlyOnce>): TimelinePart<ExactlyOnce> => ({
   ...story,
   happenings: (...given) =>
     (story.happenings?.(...given) ?? []).map((one) => (routine.test(one.does) ? { ...one, isMinor: true } : one)),
@@ -34,24 +41,24 @@ export const exactlyOnceStory = (world: ExactlyOnceWorld): Story<ExactlyOnce> =>
   const group = groupStory(world, "group")
   const transactions = oneLogStory(world.transactions)
   // Both have a column `group`. The state of the group says more than its log.
-  return combined<ExactlyOnce>(applicationStory(world), withoutRoutine(group), withoutRoutine(transactions), {
+  return combineTimelines<ExactlyOnce>(applicationStory(world), withoutRoutine(group), withoutRoutine(transactions), {
     summary: group.summary,
   })
 }
 
-const applicationStory = (world: ExactlyOnceWorld): StoryPart<ExactlyOnce> => ({
+const applicationStory = (world: ExactlyOnceWorld): TimelinePart<ExactlyOnce> => ({
   happenings(before, _after, { action, choice }) {
     const { consumer = "" } = choice as { readonly consumer?: string }
     const fields = { consumer, producer: producerOf(world, consumer), record: recordInHand(before, consumer) }
-    return deedIn(deeds, { action, choice: fields })
+    return describeAction(deeds, { action, choice: fields })
   },
-  place: (_state, where, property) => filled(places[property] ?? "{none}", where),
+  place: (_state, where, property) => fillTemplate(places[property] ?? "{none}", where),
   reasons: (_state, _where, property) => reasonsOf(world, property === "one-output-per-input"),
 })
 
 /** The settings that give up exactly-once processing. */
 const reasonsOf = ({ transactions: { rules } }: ExactlyOnceWorld, isRepeated: boolean): readonly string[] =>
-  those(
+  selectWhere(
     [
       isRepeated && rules.txnOffsetCommit === "anonymous",
       "TxnOffsetCommit names no member, so the group cannot fence a former owner. Fix: pass consumer.groupMetadata() to sendOffsetsToTransaction.",

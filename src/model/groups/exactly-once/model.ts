@@ -3,7 +3,7 @@ import type { Action, Model } from "../../../engine/model.ts"
 import { inStages } from "../../../engine/stages.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { withDeliveries } from "../../network/prompt.ts"
-import { promptFrom } from "../../network/prompt-groups.ts"
+import { selectPromptActions } from "../../network/prompt-groups.ts"
 import { inFixedOrder } from "../../schedule.ts"
 import { transactionLog } from "../../transactions/entries.ts"
 import { noTransactionHistory } from "../../transactions/history.ts"
@@ -58,7 +58,7 @@ export function exactlyOnce(config: ExactlyOnceConfig): Model<ExactlyOnce> {
     symmetry: { none: "assignors sort consumers and partitions by name" },
   }
   const groups = config.prompt.map((kind) => ({ from: null, actions: promptInExactlyOnce[kind] }))
-  return withDeliveries(model, promptFrom(groups, model))
+  return withDeliveries(model, selectPromptActions(groups, model))
 }
 
 interface Choice {

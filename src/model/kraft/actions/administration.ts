@@ -8,7 +8,7 @@ import { partitionCount, withMorePartitions, withoutTopic } from "../controller/
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reassignmentActions } from "./reassignment.ts"
-import { request } from "./request.ts"
+import { adminRequestAction } from "./request.ts"
 import { createTopic } from "./topic-creation.ts"
 
 /** What administrators request. Any broker forwards it to the controller. */
@@ -22,14 +22,14 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
 
   return [
     createTopic(kraft),
-    request<{ readonly topic: TopicName }>(
+    adminRequestAction<{ readonly topic: TopicName }>(
       "DeleteTopic",
       "topicsDeleted",
       ["kraft.topic-deletion"],
       topics.map((topic) => ({ topic })),
       (metadata, { topic }) => withoutTopic(metadata, topic),
     ),
-    request<{ readonly topic: TopicName }>(
+    adminRequestAction<{ readonly topic: TopicName }>(
       "ExpandTopic",
       "topicsExpanded",
       ["kraft.topic-creation", "kafka.replica-assignment"],
@@ -39,7 +39,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
         return many < 1 ? undefined : withMorePartitions(kraft, metadata, topic, many)
       },
     ),
-    request<{ readonly topic: TopicName; readonly minInsyncReplicas: number }>(
+    adminRequestAction<{ readonly topic: TopicName; readonly minInsyncReplicas: number }>(
       "AlterMinInsyncReplicas",
       "configsAltered",
       ["kraft.min-isr-change", "kraft.last-leader-cleared", "kafka.min-insync-replicas"],
@@ -56,7 +56,7 @@ function topicActions(kraft: Kraft): Action<KraftCluster>[] {
 
 /** An administrator gives a partition back to its first replica. */
 const electPreferredLeader = ({ kafka, rules }: Kraft): Action<KraftCluster> =>
-  request<{ readonly partition: PartitionName }>(
+  adminRequestAction<{ readonly partition: PartitionName }>(
     "ElectPreferredLeader",
     "preferredElections",
     [
@@ -72,7 +72,7 @@ const electPreferredLeader = ({ kafka, rules }: Kraft): Action<KraftCluster> =>
 
 /** An administrator makes any active replica the leader of a partition that has none. */
 export const electUncleanLeader = ({ kafka, rules }: Kraft): Action<KraftCluster> =>
-  request<{ readonly partition: PartitionName }>(
+  adminRequestAction<{ readonly partition: PartitionName }>(
     "ElectUncleanLeader",
     "uncleanElections",
     ["kraft.election", "kraft.requested-election"],

@@ -4,9 +4,9 @@ import { type BrokerAndPartition, brokersAndPartitions } from "../../broker/acti
 import { type BrokerId, brokerProcess, type PartitionName } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import { type AlterPartitionResult, isRetried, settleIsrChange } from "../../broker/replica/isr-change.ts"
-import { arriving, connected, receive, send } from "../../network/channels.ts"
+import { connected, peekMessage, receive, send } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
-import { canAnswer } from "../active-controller.ts"
+import { canRespond } from "../active-controller.ts"
 import { sendIsrChange } from "../brokers/isr-in-metadata-log.ts"
 import { withAlteredPartition } from "../controller/alter-partition.ts"
 import { waitsForMetadata, withEpochsReadLate } from "../controller/alter-partition.variants.ts"
@@ -14,13 +14,13 @@ import type { PartitionRegistration } from "../controller/partition.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
-import type { KraftCluster, KraftMessage } from "../state.ts"
+import type { KraftCluster, KraftControllerMessage } from "../state.ts"
 
 interface Choice {
   readonly broker: BrokerId
 }
 
-type Answer = Extract<KraftMessage, { kind: "AlterPartitionResponse" }>
+type AlterPartitionResponse = Extract<KraftControllerMessage, { kind: "AlterPartitionResponse" }>
 
 /** Leaders ask the controller for a new ISR. */
 export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
@@ -39,7 +39,7 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
     choices,
     guard: (state, { broker }) =>
       kraft.isActive(state) &&
-      arriving(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess) !== undefined,
+      peekMessage(state.controllerChannels, state.links, brokerProcess(broker), controllerProcess) !== undefined,
     effect(draft, { broker }) {
       const request = receive(draft.controllerChannels, brokerProcess(broker), controllerProcess)
       if (request.kind !== "AlterPartition") return
@@ -50,9 +50,20 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
       const isChanged = typeof after !== "string" && after !== metadata
       // A response without a record waits too: it may tell of records that are not committed.
       const committedAt = isChanged ? append(draft, after) : offset
-      const result = typeof after === "string" ? { error: after } : resultIn(after.partitions[partition], broker)
-      const answer: Answer = { kind: "AlterPartitionResponse", brokerEpoch, partition, result, committedAt }
-      send(draft.controllerChannels, controllerProcess, brokerProcess(broker), answer as Draft<Answer>)
+      const result = typeof after === "string" ? { error: after } : buildResult(after.partitions[partition], broker)
+      const response: AlterPartitionResponse = {
+        kind: "AlterPartitionResponse",
+        brokerEpoch,
+        partition,
+        result,
+        committedAt,
+      }
+      send(
+        draft.controllerChannels,
+        controllerProcess,
+        brokerProcess(broker),
+        response as Draft<AlterPartitionResponse>,
+      )
     },
   })
 
@@ -61,14 +72,18 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
     cites: ["kafka.isr-change-response", "kafka.rejected-expansion", "kraft.isr-answer", "kraft.commit"],
     choices,
     guard({ brokers, controllerChannels, followers, links, metadataLog }, { broker }) {
-      const answer = arriving(controllerChannels, links, controllerProcess, brokerProcess(broker))
-      if (answer === undefined || !("committedAt" in answer) || !isUp({ brokers }, broker)) return false
-      if (waitsForMetadata(rules, followers[broker]?.position ?? 0, answer.committedAt)) return false
-      return canAnswer(rules, metadataLog, answer.committedAt)
+      const response = peekMessage(controllerChannels, links, controllerProcess, brokerProcess(broker))
+      if (response === undefined || !("committedAt" in response) || !isUp({ brokers }, broker)) return false
+      if (waitsForMetadata(rules, followers[broker]?.position ?? 0, response.committedAt)) return false
+      return canRespond(rules, metadataLog, response.committedAt)
     },
     effect(draft, { broker }) {
-      const answer = receive(draft.controllerChannels, controllerProcess, brokerProcess(broker)) as Answer
-      const { partition, brokerEpoch, result } = answer
+      const response = receive(
+        draft.controllerChannels,
+        controllerProcess,
+        brokerProcess(broker),
+      ) as AlterPartitionResponse
+      const { partition, brokerEpoch, result } = response
       const updates = draft.brokers[broker]?.isrUpdates
       const sent = updates?.[partition]?.inFlight
       if (!updates || !sent || sent.brokerEpoch !== brokerEpoch) return
@@ -88,7 +103,7 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
       kraft.isActive(state) &&
       connected(state.links, brokerProcess(broker), controllerProcess) &&
       newestVersion(state).metadata.brokers[broker]?.epoch === state.brokers[broker]?.brokerEpoch &&
-      !isOnItsWay(state, broker, partition),
+      !isInFlight(state, broker, partition),
     effect: (draft, { broker, partition }) => sendIsrChange(draft, broker, partition),
   })
 
@@ -96,13 +111,13 @@ export function alterPartitionActions(kraft: Kraft): Action<KraftCluster>[] {
 }
 
 /** The response for a leader that has got its ISR, or that has lost its leadership with it, at the end of a reassignment. */
-function resultIn(stored: PartitionRegistration | undefined, broker: BrokerId): AlterPartitionResult {
+function buildResult(stored: PartitionRegistration | undefined, broker: BrokerId): AlterPartitionResult {
   if (stored?.leader !== broker) return { error: "NEW_LEADER_ELECTED" }
   const { leaderEpoch, partitionEpoch, isr } = stored
   return { leaderEpoch, partitionEpoch, isr }
 }
 
-function isOnItsWay(
+function isInFlight(
   { controllerChannels }: Visible<KraftCluster>,
   broker: BrokerId,
   partition: PartitionName,

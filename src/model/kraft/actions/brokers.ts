@@ -3,7 +3,7 @@ import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
 import { stopBroker } from "../brokers/processes.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
-import { fenced, stopping, unfenced } from "../controller/brokers.ts"
+import { beginControlledShutdown, fenceBroker, unfenceBroker } from "../controller/brokers.ts"
 import { failsToUnfence } from "../controller/lock-outs.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
@@ -24,20 +24,21 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
     kind: "protocol",
     cites: ["kraft.unfencing", "kraft.controlled-shutdown", "kraft.sessions"],
     choices,
-    guard: (state, { broker }) => heartbeatOf(kraft, state, broker) !== null,
+    guard: (state, { broker }) => decideHeartbeat(kraft, state, broker) !== null,
     effect(draft, { broker }) {
       const { metadata, offset } = newestVersion(draft)
       const { controller } = draft
       const follower = draft.followers[broker]
-      const does = heartbeatOf(kraft, draft, broker)
-      if (does !== "mustReadOn") delete follower?.mustRead
+      const outcome = decideHeartbeat(kraft, draft, broker)
+      if (outcome !== "mustReadOn") delete follower?.mustRead
       if (!controller.sessions.includes(broker)) controller.sessions.push(broker)
-      if (does === "unfences") append(draft, unfenced(rules, metadata, broker))
-      if (does === "beginsToStop") controller.stopping[broker] = append(draft, stopping(rules, metadata, broker))
-      if (does === "waitsLonger") controller.stopping[broker] = offset
-      if (does === "mustReadOn" && follower) follower.mustRead = draft.metadataLog.committed
-      if (does !== "stops") return
-      if (metadata.brokers[broker]?.isFenced === false) append(draft, fenced(rules, metadata, broker))
+      if (outcome === "unfences") append(draft, unfenceBroker(rules, metadata, broker))
+      if (outcome === "beginsToStop")
+        controller.stopping[broker] = append(draft, beginControlledShutdown(rules, metadata, broker))
+      if (outcome === "waitsLonger") controller.stopping[broker] = offset
+      if (outcome === "mustReadOn" && follower) follower.mustRead = draft.metadataLog.committed
+      if (outcome !== "stops") return
+      if (metadata.brokers[broker]?.isFenced === false) append(draft, fenceBroker(rules, metadata, broker))
       controller.sessions = controller.sessions.filter((other) => other !== broker)
       delete controller.stopping[broker]
       stopBroker(kafka, draft, broker, "crashed", "cleanly")
@@ -69,10 +70,10 @@ export function brokerActions(kraft: Kraft): Action<KraftCluster>[] {
   return [...registrationActions(kraft), readMetadataAction(kraft), heartbeat, shutDownBroker, stopWithoutController]
 }
 
-type Outcome = "renewsSession" | "unfences" | "mustReadOn" | "beginsToStop" | "waitsLonger" | "stops"
+type HeartbeatOutcome = "renewsSession" | "unfences" | "mustReadOn" | "beginsToStop" | "waitsLonger" | "stops"
 
 /** What the next heartbeat of a broker leads to. Null if it changes nothing, or cannot be sent. */
-function heartbeatOf(kraft: Kraft, state: Visible<KraftCluster>, broker: BrokerId): Outcome | null {
+function decideHeartbeat(kraft: Kraft, state: Visible<KraftCluster>, broker: BrokerId): HeartbeatOutcome | null {
   const process = state.brokers[broker]
   const { metadata } = newestVersion(state)
   const registration = metadata.brokers[broker]

@@ -28,20 +28,20 @@ export function diskFailureActions(kraft: Kraft): Action<KraftCluster>[] {
       const registration = newestVersion(state).metadata.brokers[broker]
       if (registration === undefined || registration.epoch !== state.brokers[broker]?.brokerEpoch) return false
       return (
-        !sameData(registration.offline ?? {}, offlineAt(kafka, state, broker)) &&
+        !sameData(registration.offline ?? {}, findOfflineReplicas(kafka, state, broker)) &&
         reachesController(kraft, state, broker)
       )
     },
     effect(draft, { broker }) {
       const { metadata } = newestVersion(draft)
-      append(draft, withOffline(rules, metadata, broker, offlineAt(kafka, draft, broker)))
+      append(draft, withOffline(rules, metadata, broker, findOfflineReplicas(kafka, draft, broker)))
     },
   })
 
   return [failDisk, report]
 }
 
-const offlineAt = (
+const findOfflineReplicas = (
   { partitions }: Kafka,
   { replicas }: Pick<KraftCluster, "replicas">,
   broker: BrokerId,

@@ -6,9 +6,9 @@ import { clientActions } from "../../broker/actions/clients/index.ts"
 import { withReplacedBrokers } from "../../broker/actions/clients/replaced-brokers.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
 import type { BrokerId } from "../../broker/index.ts"
-import { type Budgets, withAftermath } from "../../budgets.ts"
+import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
 import { processesWithKraft } from "../brokers/processes.ts"
-import { unregistered } from "../controller/brokers.ts"
+import { removeRegistration } from "../controller/brokers.ts"
 import { listsDeletedTopic } from "../controller/elr-index.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
@@ -42,7 +42,7 @@ const unregisterBroker = (kraft: Kraft): Action<KraftCluster> =>
       !listsDeletedTopic(newestVersion(state).metadata, broker),
     effect(draft, { broker }) {
       draft.controller.sessions = draft.controller.sessions.filter((other) => other !== broker)
-      append(draft, unregistered(kraft.rules, newestVersion(draft).metadata, broker))
+      append(draft, removeRegistration(kraft.rules, newestVersion(draft).metadata, broker))
     },
   })
 
@@ -81,5 +81,5 @@ export const kraftActions = (kraft: Kraft, budgets: Budgets, voters: readonly Vo
   ...retentionActions(kraft.kafka),
   unregisterBroker(kraft),
   assignReplicasToDirs(kraft),
-  ...withAftermath(budgets, diskFailureActions(kraft)),
+  ...withFollowUpSteps(budgets, diskFailureActions(kraft)),
 ]

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { commit, dropAnswers, newController } from "../active-controller.ts"
+import { commit, dropResponses, newController } from "../active-controller.ts"
 import type { Kraft } from "../kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
 import type { ActiveController, KraftCluster } from "../state.ts"
@@ -25,7 +25,7 @@ export function quorumActions({ kafka, rules }: Kraft): Action<KraftCluster>[] {
     effect(draft, { keeps }) {
       const { metadataLog } = draft
       metadataLog.versions = metadataLog.versions.filter(({ offset }) => offset <= keeps)
-      dropAnswers(draft, keeps)
+      dropResponses(draft, keeps)
       const newest = newestVersion(draft)
       draft.controller = {
         ...(newController(kafka, rules, newest.metadata) as Draft<ActiveController>),

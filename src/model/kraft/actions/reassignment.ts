@@ -3,8 +3,8 @@ import type { Action, ActionDefinition } from "../../../engine/model.ts"
 import { type BrokerId, type PartitionName, targetReplicas, topicOf } from "../../broker/index.ts"
 import { withoutReassignment, withReplicas } from "../controller/reassign.ts"
 import type { Kraft } from "../kraft.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
-import { request } from "./request.ts"
+import type { KraftCluster, MetadataImage } from "../state.ts"
+import { adminRequestAction } from "./request.ts"
 
 interface OnePartition {
   readonly partition: PartitionName
@@ -25,7 +25,7 @@ export function reassignmentActions(kraft: Kraft): Action<KraftCluster>[] {
   const { brokers } = kraft.kafka
   const choices = partitionsOf(kraft)
   return [
-    reassigning(
+    reassignmentAction(
       kraft,
       "ReassignReplica",
       "reassignments",
@@ -37,10 +37,10 @@ export function reassignmentActions(kraft: Kraft): Action<KraftCluster>[] {
           ? target.map((broker) => (broker === from ? to : broker))
           : undefined,
     ),
-    reassigning(kraft, "ReverseReplicas", "reassignments", choices, (target) =>
+    reassignmentAction(kraft, "ReverseReplicas", "reassignments", choices, (target) =>
       target.length > 1 ? target.toReversed() : undefined,
     ),
-    request<OnePartition>(
+    adminRequestAction<OnePartition>(
       "CancelReassignment",
       "reassignments",
       cites,
@@ -53,7 +53,7 @@ export function reassignmentActions(kraft: Kraft): Action<KraftCluster>[] {
 
 /** An administrator wants fewer replicas of a partition. */
 export const removeReplica = (kraft: Kraft): Action<KraftCluster> =>
-  reassigning(
+  reassignmentAction(
     kraft,
     "RemoveReplica",
     "replicasRemoved",
@@ -64,32 +64,32 @@ export const removeReplica = (kraft: Kraft): Action<KraftCluster> =>
 
 /** An administrator gives a partition any replicas, in any order. */
 export const reassignPartition = (kraft: Kraft): Action<KraftCluster> =>
-  reassigning(
+  reassignmentAction(
     kraft,
     "ReassignPartition",
     "freeReassignments",
     () =>
       partitionsOf(kraft).flatMap((choice) =>
-        listsOf(kraft.kafka.brokers).map((replicas) => ({ ...choice, replicas })),
+        listArrangements(kraft.kafka.brokers).map((replicas) => ({ ...choice, replicas })),
       ),
     (_, { replicas }) => replicas,
   )
 
 /** Every list of one or more of some brokers. */
-const listsOf = (brokers: readonly BrokerId[]): readonly (readonly BrokerId[])[] =>
+const listArrangements = (brokers: readonly BrokerId[]): readonly (readonly BrokerId[])[] =>
   brokers.flatMap((first) =>
-    [[], ...listsOf(brokers.filter((other) => other !== first))].map((rest) => [first, ...rest]),
+    [[], ...listArrangements(brokers.filter((other) => other !== first))].map((rest) => [first, ...rest]),
   )
 
 /** A request for other replicas. Undefined where the present target does not allow it. */
-const reassigning = <C extends OnePartition>(
+const reassignmentAction = <C extends OnePartition>(
   { rules }: Kraft,
   name: string,
   budget: string,
   choices: ActionDefinition<KraftCluster, C>["choices"],
   targetOf: (target: readonly BrokerId[], choice: C) => readonly BrokerId[] | undefined,
 ): Action<KraftCluster> =>
-  request<C>(
+  adminRequestAction<C>(
     name,
     budget,
     cites,
@@ -102,7 +102,7 @@ const reassigning = <C extends OnePartition>(
   )
 
 /** The replicas of a partition after its reassignment. */
-function targetIn({ partitions }: Metadata, { partition }: OnePartition): readonly BrokerId[] {
+function targetIn({ partitions }: MetadataImage, { partition }: OnePartition): readonly BrokerId[] {
   const registration = partitions[partition]
   return registration === undefined ? [] : targetReplicas(registration)
 }
@@ -111,8 +111,8 @@ function targetIn({ partitions }: Metadata, { partition }: OnePartition): readon
 export function recordTarget(
   draft: Draft<KraftCluster>,
   choice: OnePartition,
-  metadata: Metadata,
-  after: Metadata,
+  metadata: MetadataImage,
+  after: MetadataImage,
 ): void {
   const { partition } = choice
   const target = targetIn(after, choice)

@@ -2,9 +2,9 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/index.ts"
 import { isServing, isUp } from "../../broker/liveness.ts"
-import { canAnswer } from "../active-controller.ts"
+import { canRespond } from "../active-controller.ts"
 import { reachesController } from "../brokers/reaches-controller.ts"
-import { type NewLife, registered, registeredAgain, renewsEpoch } from "../controller/brokers.ts"
+import { applyRegistration, applyReregistration, type BrokerIncarnation, renewsEpoch } from "../controller/brokers.ts"
 import { failsToRegister } from "../controller/lock-outs.ts"
 import type { Kraft } from "../kraft.ts"
 import { append, newestVersion } from "../metadata-log.ts"
@@ -45,7 +45,7 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
     guard(state, { broker }) {
       const registering = state.followers[broker]?.registering ?? null
       if (registering === null || !isUp(state, broker) || !reachesController(kraft, state, broker)) return false
-      return canAnswer(rules, state.metadataLog, registering)
+      return canRespond(rules, state.metadataLog, registering)
     },
     effect(draft, { broker }) {
       const process = draft.brokers[broker]
@@ -59,7 +59,7 @@ export function registrationActions(kraft: Kraft): Action<KraftCluster>[] {
   return [registerBroker, learnRegistration]
 }
 
-function newLife(state: Visible<KraftCluster>, broker: BrokerId): NewLife {
+function newIncarnation(state: Visible<KraftCluster>, broker: BrokerId): BrokerIncarnation {
   const { offset, metadata } = newestVersion(state)
   const follower = state.followers[broker]
   const hasStoppedCleanly = follower?.stoppedCleanly === metadata.brokers[broker]?.epoch
@@ -68,14 +68,14 @@ function newLife(state: Visible<KraftCluster>, broker: BrokerId): NewLife {
 
 /** Whether the controller throws when a new process of a broker registers. */
 export const isLockedOut = ({ rules }: Kraft, state: Visible<KraftCluster>, broker: BrokerId): boolean =>
-  failsToRegister(rules, newestVersion(state).metadata, broker, newLife(state, broker))
+  failsToRegister(rules, newestVersion(state).metadata, broker, newIncarnation(state, broker))
 
 /** A new process of a broker registers. */
 export function register({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const follower = draft.followers[broker]
   if (!follower) return
   const { metadata } = newestVersion(draft)
-  follower.registering = append(draft, registered(rules, metadata, broker, newLife(draft, broker)))
+  follower.registering = append(draft, applyRegistration(rules, metadata, broker, newIncarnation(draft, broker)))
   delete follower.hasNewDisk
   follower.stoppedCleanly = null
 }
@@ -111,7 +111,7 @@ export const registerAgain = (kraft: Kraft): Action<KraftCluster> =>
       reachesController(kraft, state, broker),
     effect(draft, { broker }) {
       const { offset, metadata } = newestVersion(draft)
-      append(draft, registeredAgain(kraft.rules, metadata, broker, offset + 1))
+      append(draft, applyReregistration(kraft.rules, metadata, broker, offset + 1))
       const follower = draft.followers[broker]
       if (follower && renewsEpoch(kraft.rules)) follower.registering = offset + 1
     },

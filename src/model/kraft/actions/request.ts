@@ -1,17 +1,17 @@
 import type { Draft } from "immer"
 import { type Action, type ActionDefinition, action, type Visible } from "../../../engine/model.ts"
-import type { Decision } from "../controller/decision.ts"
+import type { ControllerDecision } from "../controller/decision.ts"
 import { append, newestVersion } from "../metadata-log.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
+import type { KraftCluster, MetadataImage } from "../state.ts"
 
 /** A request that leaves the metadata changed, within a budget. `after` is undefined where nobody would ask. */
-export const request = <C>(
+export const adminRequestAction = <C>(
   name: string,
   budget: string,
   cites: readonly string[],
   choices: ActionDefinition<KraftCluster, C>["choices"],
-  after: (metadata: Metadata, choice: C, state: Visible<KraftCluster>) => Decision | undefined,
-  andThen: (draft: Draft<KraftCluster>, choice: C, before: Metadata, after: Metadata) => void = () => {},
+  after: (metadata: MetadataImage, choice: C, state: Visible<KraftCluster>) => ControllerDecision | undefined,
+  andThen: (draft: Draft<KraftCluster>, choice: C, before: MetadataImage, after: MetadataImage) => void = () => {},
 ): Action<KraftCluster> =>
   action<KraftCluster, C>(name, {
     kind: "workload",

@@ -20,7 +20,7 @@ export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
     cites,
     choices,
     guard: (state, { broker }) =>
-      kraft.isActive(state) && state.controller.sessions.includes(broker) && !isHeard(state, broker),
+      kraft.isActive(state) && state.controller.sessions.includes(broker) && !canHeartbeatArrive(state, broker),
     effect: (draft, { broker }) => expire(kraft, draft, broker),
   })
 
@@ -30,7 +30,7 @@ export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
     cites,
     choices,
     guard: (state, { broker }) =>
-      kraft.isActive(state) && state.controller.sessions.includes(broker) && isHeard(state, broker),
+      kraft.isActive(state) && state.controller.sessions.includes(broker) && canHeartbeatArrive(state, broker),
     effect: (draft, { broker }) => expire(kraft, draft, broker),
   })
 
@@ -38,7 +38,7 @@ export function sessionActions(kraft: Kraft): Action<KraftCluster>[] {
 }
 
 /** Whether heartbeats of the registered incarnation can arrive. */
-function isHeard(state: Visible<KraftCluster>, broker: BrokerId): boolean {
+function canHeartbeatArrive(state: Visible<KraftCluster>, broker: BrokerId): boolean {
   if (!isUp(state, broker) || !carries(state.links, brokerProcess(broker), controllerProcess)) return false
   const epoch = newestVersion(state).metadata.brokers[broker]?.epoch
   return epoch === (state.brokers[broker]?.brokerEpoch ?? state.followers[broker]?.registering)
@@ -47,7 +47,7 @@ function isHeard(state: Visible<KraftCluster>, broker: BrokerId): boolean {
 /** The session of a broker ends. */
 function expire({ rules }: Kraft, draft: Draft<KraftCluster>, broker: BrokerId): void {
   const { controller } = draft
-  const isLost = (other: BrokerId): boolean => fencesTogether(rules) && !isHeard(draft, other)
+  const isLost = (other: BrokerId): boolean => fencesTogether(rules) && !canHeartbeatArrive(draft, other)
   const expired = controller.sessions.filter((other) => other === broker || isLost(other))
   const { metadata } = newestVersion(draft)
   const toFence = expired.filter((other) => canBeFenced(rules, metadata.brokers[other]))

@@ -3,11 +3,11 @@ import { type BrokerAndClient, brokersAndClients } from "../../broker/actions/pa
 import { topicConfig } from "../../broker/config.ts"
 import type { TopicName } from "../../broker/index.ts"
 import { asksForMissing, recordReturn } from "../../broker/missing-topics.ts"
-import { activeBrokers, placed } from "../controller/placement.ts"
+import { activeBrokers, placeReplicas } from "../controller/placement.ts"
 import { withTopic } from "../controller/topics.ts"
 import type { Kraft } from "../kraft.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
-import { request } from "./request.ts"
+import type { KraftCluster, MetadataImage } from "../state.ts"
+import { adminRequestAction } from "./request.ts"
 
 interface NewTopic {
   readonly topic: TopicName
@@ -21,21 +21,21 @@ const newTopics = ({ kafka }: Kraft): readonly NewTopic[] =>
 /** The metadata with a new topic, or undefined if there is one of that name, or not enough brokers. */
 function withNewTopic(
   kraft: Kraft,
-  metadata: Metadata,
+  metadata: MetadataImage,
   { topic, startIndex }: NewTopic,
   { counters }: Visible<KraftCluster>,
-): Metadata | undefined {
+): MetadataImage | undefined {
   const { kafka, rules } = kraft
   if (metadata.topics[topic] !== undefined || startIndex >= activeBrokers(kafka, metadata).length) return undefined
   const config = topicConfig(kafka, topic)
-  const assignment = placed(kafka, metadata, config, { startIndex, shift: startIndex, firstPartition: 0 })
+  const assignment = placeReplicas(kafka, metadata, config, { startIndex, shift: startIndex, firstPartition: 0 })
   const settings = { minInsyncReplicas: config.minInsyncReplicas, uncleanElection: rules.uncleanElection === "on" }
   return assignment && withTopic(rules, metadata, { topic, topicId: counters.topicIds + 1, assignment, ...settings })
 }
 
 /** An administrator creates a topic. */
 export const createTopic = (kraft: Kraft): Action<KraftCluster> =>
-  request<NewTopic>(
+  adminRequestAction<NewTopic>(
     "CreateTopic",
     "topicsCreated",
     ["kraft.topic-creation", "kafka.replica-assignment"],
@@ -48,7 +48,7 @@ export const createTopic = (kraft: Kraft): Action<KraftCluster> =>
 
 /** A client asks a broker for a topic that the broker does not know, and so the controller creates it. */
 export const createMissingTopic = (kraft: Kraft): Action<KraftCluster> =>
-  request<NewTopic & BrokerAndClient>(
+  adminRequestAction<NewTopic & BrokerAndClient>(
     "CreateMissingTopic",
     "missingTopicsCreated",
     ["kafka.auto-creation", "kraft.topic-creation"],

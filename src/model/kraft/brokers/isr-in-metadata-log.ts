@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName, StoredIsr } from "../../broker/index.ts"
 import { brokerProcess, replicaName } from "../../broker/index.ts"
 import type { IsrChange } from "../../broker/messages.ts"
-import { isrChange } from "../../broker/replica/isr-change.ts"
+import { buildIsrChange } from "../../broker/replica/isr-change.ts"
 import { carries, send } from "../../network/channels.ts"
 import { isActive } from "../controller/elections.ts"
 import { versionAt } from "../metadata-log.ts"
@@ -23,7 +23,7 @@ export const isrInMetadataLog: StoredIsr = {
     const sender = draft.brokers[broker]
     if (!replica?.leadership || !sender) return
     replica.leadership.pending = { isr: [...isr] }
-    const change = isrChange(kafka, draft, broker, replica, isr)
+    const change = buildIsrChange(kafka, draft, broker, replica, isr)
     sender.isrUpdates[partition] = { unsent: change as Draft<IsrChange>, inFlight: null }
     sendIsrChange(draft as Draft<KraftCluster>, broker, partition)
   },

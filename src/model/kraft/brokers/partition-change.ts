@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
 import { type BrokerId, type DataPlane, type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { PartitionState } from "../../broker/messages.ts"
-import { refuseWaiting } from "../../broker/replica/acknowledgements.ts"
+import { rejectWaitingProduces } from "../../broker/replica/acknowledgements.ts"
 import { becomeFollower } from "../../broker/replica/follower.ts"
-import { advance } from "../../broker/replica/high-watermark.ts"
+import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { becomeLeader } from "../../broker/replica/leader.ts"
 import { takeIntoUse } from "../../broker/replica/partition-state.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
@@ -46,12 +46,12 @@ function updateLeadership(
   leadership.pending = null
   const followers = replicas.filter((other) => other !== broker)
   leadership.followers = Object.fromEntries(followers.map((other) => [other, leadership.followers[other] ?? null]))
-  advance(kafka, draft, broker, partition)
+  advanceHighWatermark(kafka, draft, broker, partition)
 }
 
 export function deleteReplica(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
   if (draft.replicas[replicaName(broker, partition)] == null) return
-  refuseWaiting(draft, broker, partition)
+  rejectWaitingProduces(draft, broker, partition)
   draft.replicas[replicaName(broker, partition)] = null
 }
 

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
-import { type Processes, stopServing } from "../../broker/actions/brokers/lifecycle.ts"
-import { type BrokerId, brokerProcess, freshBroker, type Kafka } from "../../broker/index.ts"
+import { type BrokerLifecycle, stopServing } from "../../broker/actions/brokers/lifecycle.ts"
+import { type BrokerId, brokerProcess, type Kafka, newBroker } from "../../broker/index.ts"
 import { drop } from "../../network/channels.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import { tracksDirectories } from "../controller/directories.ts"
@@ -10,7 +10,7 @@ import { controllerProcess } from "../names.ts"
 import type { KraftCluster } from "../state.ts"
 
 /** The processes of a cluster with KRaft. */
-export const processesWithKraft = ({ kafka, rules }: Kraft): Processes<KraftCluster> => ({
+export const processesWithKraft = ({ kafka, rules }: Kraft): BrokerLifecycle<KraftCluster> => ({
   start: startBroker,
   stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status, "atOnce"),
   hasFlushed: ({ followers }, broker) => followers[broker]?.stoppedCleanly != null,
@@ -20,7 +20,7 @@ export const processesWithKraft = ({ kafka, rules }: Kraft): Processes<KraftClus
 
 /** Starts a broker's process with what is on its disks. It accepts requests once it may lead. */
 export function startBroker(draft: Draft<KraftCluster>, broker: BrokerId): void {
-  draft.brokers[broker] = { ...freshBroker(), isStarting: true }
+  draft.brokers[broker] = { ...newBroker(), isStarting: true }
 }
 
 /** Stops a broker's process. Requests that it has sent to the controller may still arrive. */

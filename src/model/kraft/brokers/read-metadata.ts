@@ -8,16 +8,16 @@ import {
   type TopicName,
   topicOf,
 } from "../../broker/index.ts"
-import { advance } from "../../broker/replica/high-watermark.ts"
+import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
 import { mapValues, withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import { metadataDelta } from "../metadata-delta.ts"
+import { diffMetadata } from "../metadata-delta.ts"
 import { forgetOldVersions, type MetadataSource, partitionsIn, versionAt } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
 import { applyPartition, deleteReplica, staysOffline } from "./partition-change.ts"
 import {
-  deletedButListed,
+  findDeletedButListed,
   keepsRemovedReplica,
   mishandlesStrayReplica,
   withRevivedTopics,
@@ -40,7 +40,7 @@ export function readMetadata(
   if (!reader || !follower) return
   const metadata = withRevivedTopics(behaviour, draft, broker, offset)
   const { brokers, topics, partitions } = metadata
-  const deleted = deletedButListed(behaviour, draft, broker, offset, source)
+  const deleted = findDeletedButListed(behaviour, draft, broker, offset, source)
   draft.metadata[broker] = {
     controller: null,
     brokers: Object.keys(brokers)
@@ -52,7 +52,7 @@ export function readMetadata(
   // A served cluster has too many topics to compare them all.
   const compared =
     kafka.isServed && before
-      ? metadataDelta(before.metadata, metadata)
+      ? diffMetadata(before.metadata, metadata)
       : { topics: Object.keys(reader.minInsyncReplicas), partitions: kafka.partitions }
   const minIsrs = mapValues(topics, ({ minInsyncReplicas }) => minInsyncReplicas)
   const lowered = compared.topics
@@ -86,5 +86,6 @@ export function readMetadata(
 }
 
 function advanceTopic(kafka: Kafka, draft: Draft<KraftCluster>, broker: BrokerId, topic: TopicName): void {
-  for (const partition of kafka.partitions) if (topicOf(partition) === topic) advance(kafka, draft, broker, partition)
+  for (const partition of kafka.partitions)
+    if (topicOf(partition) === topic) advanceHighWatermark(kafka, draft, broker, partition)
 }

@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import {
   type BrokerId,
+  type CachedPartition,
   type DataPlane,
-  type PartitionMetadata,
   type PartitionName,
   replicaName,
   type TopicName,
@@ -11,14 +11,14 @@ import {
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { PartitionRegistration } from "../controller/partition.ts"
 import { type MetadataSource, type PartitionsKnown, partitionsIn, versionAt } from "../metadata-log.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
+import type { KraftCluster, MetadataImage } from "../state.ts"
 import { deleteReplica } from "./partition-change.ts"
 
 /**
  * Partitions that a broker continues listing although their topics are gone (KAFKA-14894, KAFKA-19383, KAFKA-19497). By the
  * current rules, there are none.
  */
-export function deletedButListed(
+export function findDeletedButListed(
   behaviour: KraftBehaviour,
   state: KraftCluster,
   broker: BrokerId,
@@ -37,7 +37,7 @@ export function deletedButListed(
       : []),
   ]
   const isMerged = behaviour.snapshotLoad === "merges" && source === "snapshot"
-  const isKept = ([partition, { topicId }]: [PartitionName, PartitionMetadata]): boolean => {
+  const isKept = ([partition, { topicId }]: [PartitionName, CachedPartition]): boolean => {
     const [was, is] = [start, end].map(({ metadata }) => metadata.topics[topicOf(partition)]?.topicId)
     if (topicId === was || topicId === is) return topicId === was && is === undefined && isMerged
     // A new topic takes the name.
@@ -61,7 +61,7 @@ export function withRevivedTopics(
   { metadataLog, followers }: KraftCluster,
   broker: BrokerId,
   offset: number,
-): Metadata {
+): MetadataImage {
   const { metadata } = versionAt(metadataLog, offset)
   const position = followers[broker]?.position ?? null
   if (position === null || clearedTopics === "existing" || eligibleLeaderReplicas === "off") return metadata
@@ -81,7 +81,7 @@ export function withRevivedTopics(
     ...metadata,
     topics: { ...metadata.topics, ...Object.fromEntries(revived.map((topic) => [topic, topics[topic]])) },
     partitions: { ...metadata.partitions, ...Object.fromEntries(ofRevived) },
-  } as Metadata
+  } as MetadataImage
 }
 
 interface Stored {

@@ -1,9 +1,9 @@
 import { type BrokerId, type PartitionName, topicOf } from "../../broker/index.ts"
 import type { AlterPartitionError, IsrChange } from "../../broker/messages.ts"
 import { withValues } from "../../tables.ts"
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 import { acceptsInactiveMembers, refusesOfflineMember } from "./alter-partition.variants.ts"
-import { isActive, type Rules, withChange } from "./elections.ts"
+import { type ControllerRules, isActive, withChange } from "./elections.ts"
 
 interface Request {
   readonly broker: BrokerId
@@ -19,8 +19,8 @@ interface Request {
  * Source: ReplicationControlManager.validateAlterPartitionData, ineligibleReplicasForIsr.
  */
 function checkIsrChange(
-  rules: Rules,
-  { brokers, topics, partitions }: Metadata,
+  rules: ControllerRules,
+  { brokers, topics, partitions }: MetadataImage,
   { broker, brokerEpoch, partition, change }: Request,
 ): AlterPartitionError | null {
   if (brokers[broker]?.epoch !== brokerEpoch) return "STALE_BROKER_EPOCH"
@@ -45,10 +45,10 @@ function checkIsrChange(
 
 /** A leader asks for a new ISR. Returns the metadata with it, or why it is rejected (ReplicationControlManager.alterPartition). */
 export function withAlteredPartition(
-  rules: Rules,
-  metadata: Metadata,
+  rules: ControllerRules,
+  metadata: MetadataImage,
   request: Request,
-): Metadata | AlterPartitionError {
+): MetadataImage | AlterPartitionError {
   const { partition, change } = request
   const refused = checkIsrChange(rules, metadata, request)
   if (refused !== null) return refused

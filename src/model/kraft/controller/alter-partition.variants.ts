@@ -1,7 +1,7 @@
 import { type BrokerId, type DataPlane, type PartitionName, replicaName } from "../../broker/index.ts"
 import type { IsrChange } from "../../broker/messages.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 import { hasOnlineDirectory } from "./directories.ts"
 
 /** Before 3.3 (KIP-841, KAFKA-13916), the controller accepted an ISR with a broker that was fenced or shutting down. */
@@ -30,7 +30,7 @@ export const waitsForMetadata = (rules: KraftBehaviour, position: number, commit
 /** A fix that no release has: a replica that could not lead, because its disk has failed, does not join the ISR either. */
 export const refusesOfflineMember = (
   rules: KraftBehaviour,
-  metadata: Metadata,
+  metadata: MetadataImage,
   partition: PartitionName,
   isr: readonly BrokerId[],
 ): boolean =>

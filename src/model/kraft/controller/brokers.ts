@@ -1,16 +1,16 @@
 import type { BrokerId } from "../../broker/index.ts"
-import type { BrokerRegistration, Metadata, Replicas } from "../state.ts"
+import type { BrokerRegistration, MetadataImage, ReplicaTopicIds } from "../state.ts"
 import { isAmong, replicasOn } from "./directories.ts"
-import { type Rules, withChanges } from "./elections.ts"
-import { staleEntries, withRepeatedChanges } from "./elr-index.ts"
+import { type ControllerRules, withChanges } from "./elections.ts"
+import { countStaleEntries, withRepeatedChanges } from "./elr-index.ts"
 
-const withBroker = (metadata: Metadata, broker: BrokerId, registration: BrokerRegistration): Metadata => ({
+const withBroker = (metadata: MetadataImage, broker: BrokerId, registration: BrokerRegistration): MetadataImage => ({
   ...metadata,
   brokers: { ...metadata.brokers, [broker]: registration },
 })
 
 /** A broker leaves all ISRs, and other replicas lead in its place. */
-const withoutReplicasOf = (rules: Rules, metadata: Metadata, broker: BrokerId): Metadata =>
+const withoutReplicasOf = (rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage =>
   withChanges(rules, metadata, ({ isr, leader }) =>
     isr.includes(broker) || leader === broker
       ? { isr: isr.filter((member) => member !== broker), without: broker }
@@ -18,9 +18,9 @@ const withoutReplicasOf = (rules: Rules, metadata: Metadata, broker: BrokerId): 
   )
 
 /** A broker leaves all ISRs and ELRs. The controller also visits the partitions that its index lists without a reason. */
-function withoutEligibilityOf(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+function withoutEligibilityOf(rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage {
   const after = withChanges(rules, metadata, ({ isr, elr, leader }, partition) =>
-    [...isr, ...elr, leader].includes(broker) || staleEntries(metadata, broker, partition) > 0
+    [...isr, ...elr, leader].includes(broker) || countStaleEntries(metadata, broker, partition) > 0
       ? { isr: isr.filter((member) => member !== broker), stoppedUncleanly: [broker], without: broker }
       : undefined,
   )
@@ -28,7 +28,7 @@ function withoutEligibilityOf(rules: Rules, metadata: Metadata, broker: BrokerId
 }
 
 /** A process of a broker that has just started. */
-export interface NewLife {
+export interface BrokerIncarnation {
   readonly epoch: number
   readonly hasStoppedCleanly: boolean
   readonly hasNewDisk?: boolean
@@ -39,29 +39,39 @@ export interface NewLife {
  * controlled shutdown, it may have lost records, and is no longer eligible (ClusterControlManager.registerBroker,
  * ReplicationControlManager.handleBrokerShutdown).
  */
-export function registered(rules: Rules, metadata: Metadata, broker: BrokerId, life: NewLife): Metadata {
+export function applyRegistration(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+  incarnation: BrokerIncarnation,
+): MetadataImage {
   const before = metadata.brokers[broker]
-  const onOldDisk = life.hasNewDisk ? replicasOn(metadata, broker) : before?.onOldDisk
-  const registration = { epoch: life.epoch, isFenced: true, isStopping: false, ...(onOldDisk && { onOldDisk }) }
+  const onOldDisk = incarnation.hasNewDisk ? replicasOn(metadata, broker) : before?.onOldDisk
+  const registration = { epoch: incarnation.epoch, isFenced: true, isStopping: false, ...(onOldDisk && { onOldDisk }) }
   if (before === undefined) return withBroker(metadata, broker, registration)
   if (skipsCleanUp(rules, before)) return withBroker(metadata, broker, registration)
-  const cleanUp = endsEligibility(rules, life) ? withoutEligibilityOf : withoutReplicasOf
+  const cleanUp = endsEligibility(rules, incarnation) ? withoutEligibilityOf : withoutReplicasOf
   return withBroker(cleanUp(rules, metadata, broker), broker, registration)
 }
 
 /** Whether the controller takes a broker that registers out of all ELRs. */
-export const endsEligibility = (rules: Rules, { hasStoppedCleanly }: NewLife): boolean =>
+export const endsEligibility = (rules: ControllerRules, { hasStoppedCleanly }: BrokerIncarnation): boolean =>
   !hasStoppedCleanly && !overlooksUncleanStop(rules) && rules.eligibleLeaderReplicas === "on"
 
 /** A process that is registered registers again, and keeps its epoch and state (ClusterControlManager.registerBroker). */
-export function registeredAgain(rules: Rules, metadata: Metadata, broker: BrokerId, epoch: number): Metadata {
+export function applyReregistration(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+  epoch: number,
+): MetadataImage {
   const before = metadata.brokers[broker]
   if (before === undefined || !renewsEpoch(rules)) return metadata
   return withBroker(metadata, broker, { ...before, epoch, isFenced: before.isFenced || fencesAgain(rules) })
 }
 
 /** The controller has not heard of a broker for too long (ReplicationControlManager.handleBrokerFenced). */
-export function fenced(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+export function fenceBroker(rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage {
   const registration = metadata.brokers[broker]
   if (registration === undefined) return metadata
   const without = withoutReplicasOf(rules, metadata, broker)
@@ -69,7 +79,7 @@ export function fenced(rules: Rules, metadata: Metadata, broker: BrokerId): Meta
 }
 
 /** A broker may lead from now on, and leads partitions that have no leader at once (handleBrokerUnfenced). */
-export function unfenced(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+export function unfenceBroker(rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage {
   const registration = metadata.brokers[broker]
   if (registration === undefined) return metadata
   const active = withBroker(metadata, broker, { ...registration, isFenced: false, isStopping: false })
@@ -77,14 +87,23 @@ export function unfenced(rules: Rules, metadata: Metadata, broker: BrokerId): Me
 }
 
 /** A broker wants to stop, and gives up what it leads (handleBrokerInControlledShutdown). */
-export function stopping(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+export function beginControlledShutdown(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+): MetadataImage {
   const registration = metadata.brokers[broker]
   if (registration === undefined) return metadata
   return withoutReplicasOf(rules, withBroker(metadata, broker, { ...registration, isStopping: true }), broker)
 }
 
 /** Replicas in failed log directories leave their ISRs, and others lead in their place (handleDirectoriesOffline). */
-export function withOffline(rules: Rules, metadata: Metadata, broker: BrokerId, offline: Replicas): Metadata {
+export function withOffline(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+  offline: ReplicaTopicIds,
+): MetadataImage {
   const registration = metadata.brokers[broker]
   if (registration === undefined) return metadata
   const known = withBroker(metadata, broker, { ...registration, offline })
@@ -94,7 +113,7 @@ export function withOffline(rules: Rules, metadata: Metadata, broker: BrokerId, 
 }
 
 /** A broker is gone for good (handleBrokerUnregistered). */
-export function unregistered(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+export function removeRegistration(rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): MetadataImage {
   const cleaned = withoutReplicasOf(rules, metadata, broker)
   const { [broker]: _, ...brokers } = cleaned.brokers
   return { ...cleaned, brokers }
@@ -104,14 +123,14 @@ export function unregistered(rules: Rules, metadata: Metadata, broker: BrokerId)
  * Before 4.0 (KAFKA-18106), a registration changed no partition, except to update eligible replicas. So a broker that returned
  * before it was fenced led on, perhaps without its last records.
  */
-const skipsCleanUp = (rules: Rules, { isFenced }: BrokerRegistration): boolean =>
+const skipsCleanUp = (rules: ControllerRules, { isFenced }: BrokerRegistration): boolean =>
   (!isFenced || rules.eligibleLeaderReplicas === "off") && rules.returnBeforeFencing === "ignored"
 
 /** KAFKA-18635: the replicas of a broker that was killed stayed eligible. */
-const overlooksUncleanStop = (rules: Rules): boolean => rules.uncleanStop === "unnoticed"
+const overlooksUncleanStop = (rules: ControllerRules): boolean => rules.uncleanStop === "unnoticed"
 
 /** Before 3.9 (KAFKA-16952), a running broker that registered again got a new broker epoch. */
-export const renewsEpoch = (rules: Rules): boolean => rules.registeredAgain !== "amended"
+export const renewsEpoch = (rules: ControllerRules): boolean => rules.registeredAgain !== "amended"
 
 /** In 3.7.0 (KAFKA-16757), it was fenced too. */
-const fencesAgain = (rules: Rules): boolean => rules.registeredAgain === "fenced"
+const fencesAgain = (rules: ControllerRules): boolean => rules.registeredAgain === "fenced"

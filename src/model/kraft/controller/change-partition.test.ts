@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { type KraftBehaviour, kraftBehaviour } from "../behaviour.ts"
-import { type Change, changedPartition } from "./change-partition.ts"
+import { changePartition, type PartitionChange } from "./change-partition.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 type Row = readonly [
   what: string,
   before: Partial<PartitionRegistration>,
   acceptable: readonly number[],
-  asked: Change,
+  asked: PartitionChange,
   after: Partial<PartitionRegistration> | null,
   settings?: { readonly hasElr?: boolean; readonly rules?: KraftBehaviour },
 ]
@@ -157,6 +157,6 @@ for (const [what, given, acceptable, asked, expected, settings = {}] of rows)
       rules: kraftBehaviour.parse({}),
       ...settings,
     }
-    const after = changedPartition(before, circumstances, asked)
+    const after = changePartition(before, circumstances, asked)
     expect(after).toEqual(expected && { ...before, partitionEpoch: 8, ...expected })
   })

@@ -11,11 +11,11 @@ import {
   trustsLastLeader,
   withOlderLastLeader,
 } from "./change-partition.variants.ts"
-import { completed } from "./complete-reassignment.ts"
+import { completeReassignment } from "./complete-reassignment.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** What the controller knows besides the partition itself. */
-export interface Circumstances {
+export interface PartitionChangeContext {
   /** Whether a broker may lead: it is not fenced and not shutting down. */
   readonly isAcceptable: (broker: BrokerId) => boolean
   readonly minIsr: number
@@ -26,7 +26,8 @@ export interface Circumstances {
 }
 
 /** What is asked for. Everything that is absent stays as it is. */
-export interface Change extends Partial<Pick<PartitionRegistration, "isr" | "replicas" | "adding" | "removing">> {
+export interface PartitionChange
+  extends Partial<Pick<PartitionRegistration, "isr" | "replicas" | "adding" | "removing">> {
   /** `usual`: the leader stays if it can. `preferred`: the first replica, if it can. `unclean`: any replica, if nobody else can. */
   readonly election?: "usual" | "preferred" | "unclean"
   /** Brokers that stopped without a controlled shutdown, and may have lost records. */
@@ -48,7 +49,7 @@ interface Elected {
  *
  * Source: PartitionChangeBuilder.electLeader.
  */
-function chooseLeader(input: ElectLeaderInput, { hasElr, rules }: Circumstances): BrokerId | null {
+function chooseLeader(input: ElectLeaderInput, { hasElr, rules }: PartitionChangeContext): BrokerId | null {
   const { election, leader, replicas, isr, elr, lastKnownLeader } = input
   const isActive = (one: BrokerId): boolean => input.activeBrokers.includes(one)
   const canLead = (one: BrokerId): boolean => (isr.length > 0 ? isr : elr).includes(one) && isActive(one)
@@ -67,10 +68,10 @@ function chooseLeader(input: ElectLeaderInput, { hasElr, rules }: Circumstances)
 function electLeader(
   before: PartitionRegistration,
   { replicas, isr, elr }: Pick<PartitionRegistration, "replicas" | "isr" | "elr">,
-  circumstances: Circumstances,
-  election: NonNullable<Change["election"]>,
+  context: PartitionChangeContext,
+  election: NonNullable<PartitionChange["election"]>,
 ): Elected {
-  const { partition, isAcceptable, rules } = circumstances
+  const { partition, isAcceptable, rules } = context
   const clean = isr.length > 0 ? isr : elr
   const staying = clean.find((one) => one === before.leader && isAcceptable(one)) ?? null
   if (staying !== null && election !== "preferred") return { leader: staying, isUnclean: false }
@@ -87,8 +88,7 @@ function electLeader(
     activeBrokers: [...brokers].filter(isAcceptable),
     isUncleanAllowed: election === "unclean",
   }
-  const leader =
-    applyRule(rules.replaced, "electLeader", input, (given) => chooseLeader(given, circumstances)) ?? staying
+  const leader = applyRule(rules.replaced, "electLeader", input, (given) => chooseLeader(given, context)) ?? staying
   return { leader, isUnclean: leader !== null && !clean.includes(leader) }
 }
 
@@ -96,13 +96,13 @@ function electLeader(
  * The partition after a change, or null where nothing changes. Every change of a partition is made here, and in this order:
  * complete a reassignment, find the eligible replicas, elect, and raise the epochs (PartitionChangeBuilder).
  */
-export function changedPartition(
+export function changePartition(
   before: PartitionRegistration,
-  circumstances: Circumstances,
-  change: Change,
+  context: PartitionChangeContext,
+  change: PartitionChange,
 ): PartitionRegistration | null {
-  const { hasElr, rules } = circumstances
-  const assignment = completed(
+  const { hasElr, rules } = context
+  const assignment = completeReassignment(
     {
       replicas: change.replicas ?? before.replicas,
       adding: change.adding ?? before.adding,
@@ -111,11 +111,11 @@ export function changedPartition(
     },
     rules.reassignmentEnds,
   )
-  const elr = eligible(before, assignment, circumstances, change.stoppedUncleanly ?? [])
+  const elr = computeElr(before, assignment, context, change.stoppedUncleanly ?? [])
   const { leader, isUnclean } = electLeader(
     before,
     { replicas: assignment.replicas, isr: assignment.isr, elr },
-    circumstances,
+    context,
     change.election ?? "usual",
   )
   const isFromElr = leader !== null && leader !== before.leader && elr.includes(leader)
@@ -158,10 +158,10 @@ function lastLeaderOf(
 }
 
 /** Whoever was in the ISR while it was smaller than min.insync.replicas lacks no acknowledged record. */
-function eligible(
+function computeElr(
   { isr: before, elr }: PartitionRegistration,
   { replicas, isr }: Pick<PartitionRegistration, "replicas" | "isr">,
-  { hasElr, minIsr, rules }: Circumstances,
+  { hasElr, minIsr, rules }: PartitionChangeContext,
   stoppedUncleanly: readonly BrokerId[],
 ): readonly BrokerId[] {
   if (!hasElr || isr.length >= minIsr) return []

@@ -1,7 +1,7 @@
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 
 /** The errors with which the controller rejects an administrator. */
-export type Refusal =
+export type ControllerError =
   | "ELECTION_NOT_NEEDED"
   | "ELIGIBLE_LEADERS_NOT_AVAILABLE"
   | "INVALID_CONFIG"
@@ -14,4 +14,4 @@ export type Refusal =
   | "UNKNOWN_TOPIC_OR_PARTITION"
 
 /** The metadata after a request, or why the controller rejects it. It stays the same object where nothing changes. */
-export type Decision = Metadata | Refusal
+export type ControllerDecision = MetadataImage | ControllerError

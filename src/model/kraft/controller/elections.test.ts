@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { kraftBehaviour } from "../behaviour.ts"
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 import { withChange } from "./elections.ts"
 
 const replicas = { replicas: [1, 2], adding: [], removing: [], isr: [1], elr: [], lastLeader: null }
 const registration = { epoch: 1, isFenced: false, isStopping: false }
-const metadata: Metadata = {
+const metadata: MetadataImage = {
   brokers: { 1: registration, 2: registration },
   topics: { orders: { topicId: 1, minInsyncReplicas: 1 } },
   partitions: { "orders-0": { ...replicas, leader: 1, leaderEpoch: 5, partitionEpoch: 7, isRecovering: false } },

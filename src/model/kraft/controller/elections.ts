@@ -3,49 +3,58 @@ import { partitionName, topicOf } from "../../broker/index.ts"
 import type { Rules as ReplacedRules } from "../../rules.ts"
 import { withValues } from "../../tables.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
-import type { Metadata, TopicRegistration } from "../state.ts"
-import { type Change, changedPartition } from "./change-partition.ts"
+import type { MetadataImage, TopicRegistration } from "../state.ts"
+import { changePartition, type PartitionChange } from "./change-partition.ts"
 import { completesAfterElection, ignoresUncleanSetting } from "./change-partition.variants.ts"
 import { hasOnlineDirectory } from "./directories.ts"
 import { withZeroedEntries } from "./elr-index.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** How the controller behaves, and whether any replica may lead where no other can. */
-export interface Rules extends KraftBehaviour {
+export interface ControllerRules extends KraftBehaviour {
   readonly uncleanElection: "off" | "on"
   readonly replaced?: ReplacedRules
 }
 
 /** Whether a broker may lead and join an ISR. */
-export function isActive({ brokers }: Pick<Metadata, "brokers">, broker: BrokerId): boolean {
+export function isActive({ brokers }: Pick<MetadataImage, "brokers">, broker: BrokerId): boolean {
   const registration = brokers[broker]
   return registration !== undefined && !registration.isFenced && !registration.isStopping
 }
 
 /** Whether the settings of a topic let any replica lead where no other can. */
-export const allowsUncleanElection = (rules: Rules, topic: TopicRegistration | undefined): boolean =>
+export const allowsUncleanElection = (rules: ControllerRules, topic: TopicRegistration | undefined): boolean =>
   topic?.uncleanElection ?? rules.uncleanElection === "on"
 
 /** The replicas of a topic's first partition, which the controller takes for the topic's replication factor. */
-export const replicationFactorOf = ({ partitions }: Metadata, topic: TopicName): number =>
+export const replicationFactorOf = ({ partitions }: MetadataImage, topic: TopicName): number =>
   partitions[partitionName(topic, 0)]?.replicas.length ?? 0
 
 /** The election that the controller holds on its own. */
-export const automaticElection = (rules: Rules, { topics }: Metadata, partition: PartitionName): "usual" | "unclean" =>
+export const automaticElection = (
+  rules: ControllerRules,
+  { topics }: MetadataImage,
+  partition: PartitionName,
+): "usual" | "unclean" =>
   allowsUncleanElection(rules, topics[topicOf(partition)]) && !ignoresUncleanSetting(rules) ? "unclean" : "usual"
 
-interface Asked extends Change {
+interface RequestedChange extends PartitionChange {
   /** A broker that may not lead, whatever the metadata says of it. */
   readonly without?: BrokerId
 }
 
 /** The metadata after a change of one partition. It stays the same object where nothing changes. */
-export function withChange(rules: Rules, metadata: Metadata, partition: PartitionName, asked: Asked): Metadata {
+export function withChange(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  partition: PartitionName,
+  asked: RequestedChange,
+): MetadataImage {
   const before = metadata.partitions[partition]
   if (before === undefined) return metadata
   const { without, ...change } = asked
   const topic = topicOf(partition)
-  const circumstances = {
+  const context = {
     partition,
     isAcceptable: (broker: BrokerId) =>
       broker !== without && isActive(metadata, broker) && hasOnlineDirectory(metadata, broker, partition),
@@ -53,22 +62,22 @@ export function withChange(rules: Rules, metadata: Metadata, partition: Partitio
     hasElr: rules.eligibleLeaderReplicas === "on",
     rules,
   }
-  const after = changedPartition(before, circumstances, {
+  const after = changePartition(before, context, {
     election: automaticElection(rules, metadata, partition),
     ...change,
   })
   if (after === null) return metadata
-  const again = completesAfterElection(rules, before, after) ? changedPartition(after, circumstances, {}) : null
+  const again = completesAfterElection(rules, before, after) ? changePartition(after, context, {}) : null
   const partitions = withValues(metadata.partitions, [[partition, again ?? after]])
   return withZeroedEntries({ ...metadata, partitions }, partition, before.elr)
 }
 
 /** The metadata after a change of each partition for which `ask` returns one. */
 export function withChanges(
-  rules: Rules,
-  metadata: Metadata,
-  ask: (partition: PartitionRegistration, name: PartitionName) => Asked | undefined,
-): Metadata {
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  ask: (partition: PartitionRegistration, name: PartitionName) => RequestedChange | undefined,
+): MetadataImage {
   let now = metadata
   for (const [partition, registration] of Object.entries(metadata.partitions)) {
     const asked = ask(registration, partition)

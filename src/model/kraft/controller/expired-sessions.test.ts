@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
-import type { Metadata } from "../state.ts"
-import type { Rules } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import type { ControllerRules } from "./elections.ts"
 import { withExpired } from "./expired-sessions.ts"
 
-const rules = { eligibleLeaderReplicas: "off", uncleanElection: "off", expiredSessions: "oneByOne" } as Rules
+const rules = { eligibleLeaderReplicas: "off", uncleanElection: "off", expiredSessions: "oneByOne" } as ControllerRules
 const { metadata } = newestVersion(threeReplicas().initial)
-const stateOf = ({ partitions }: Metadata) => partitions["orders-0"]
+const stateOf = ({ partitions }: MetadataImage) => partitions["orders-0"]
 
 test("brokers whose sessions end together are fenced one after the other", () => {
   const after = withExpired(rules, metadata, [1, 2])

@@ -1,24 +1,28 @@
 import { sameData } from "../../../engine/data.ts"
 import type { BrokerId } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
-import { fenced } from "./brokers.ts"
-import type { Rules } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import { fenceBroker } from "./brokers.ts"
+import type { ControllerRules } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** Brokers that the controller has not heard of for too long are fenced (ReplicationControlManager.maybeFenceOneStaleBroker). */
-export function withExpired(rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata {
-  if (fencesTogether(rules)) return fencedTogether(rules, metadata, brokers)
+export function withExpired(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  brokers: readonly BrokerId[],
+): MetadataImage {
+  if (fencesTogether(rules)) return fenceAllAtOnce(rules, metadata, brokers)
   let now = metadata
-  for (const broker of brokers) now = fenced(rules, now, broker)
+  for (const broker of brokers) now = fenceBroker(rules, now, broker)
   return now
 }
 
 /** Before 3.0 (KAFKA-13173), the controller fenced all brokers without a session from the same state. */
-export const fencesTogether = (rules: Rules): boolean => rules.expiredSessions === "together"
+export const fencesTogether = (rules: ControllerRules): boolean => rules.expiredSessions === "together"
 
 /** Each broker is fenced as if the others were not, and the changes are made one after another. */
-function fencedTogether(rules: Rules, metadata: Metadata, brokers: readonly BrokerId[]): Metadata {
-  const each = brokers.map((broker) => fenced(rules, metadata, broker))
+function fenceAllAtOnce(rules: ControllerRules, metadata: MetadataImage, brokers: readonly BrokerId[]): MetadataImage {
+  const each = brokers.map((broker) => fenceBroker(rules, metadata, broker))
   const registrations = brokers.map((broker, index) => [broker, each[index]?.brokers[broker]])
   const partitions = Object.entries(metadata.partitions).map(([partition, before]) => [
     partition,

@@ -2,33 +2,33 @@ import { describe, expect, test } from "vitest"
 import { threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { kraftBehaviour } from "../behaviour.ts"
 import { newestVersion } from "../metadata-log.ts"
-import type { Metadata } from "../state.ts"
-import { fenced, registered, unfenced } from "./brokers.ts"
-import type { Decision } from "./decision.ts"
-import type { Rules } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import { applyRegistration, fenceBroker, unfenceBroker } from "./brokers.ts"
+import type { ControllerDecision } from "./decision.ts"
+import type { ControllerRules } from "./elections.ts"
 import { failsToRegister, failsToUnfence } from "./lock-outs.ts"
 import { withoutReassignment, withReplicas } from "./reassign.ts"
 import { withSettings } from "./topic-settings.ts"
 import { withoutTopic } from "./topics.ts"
 
-const released: Rules = { ...kraftBehaviour.parse({}), uncleanElection: "off" }
+const released: ControllerRules = { ...kraftBehaviour.parse({}), uncleanElection: "off" }
 const { metadata: healthy } = newestVersion(threeReplicas().initial)
 const afterCrash = { epoch: 100, hasStoppedCleanly: false }
 const afterStop = { epoch: 100, hasStoppedCleanly: true }
 
-function accepted(decision: Decision): Metadata {
+function accepted(decision: ControllerDecision): MetadataImage {
   if (typeof decision === "string") throw new Error(decision)
   return decision
 }
 
-const withMinIsr = (rules: Rules, metadata: Metadata, minInsyncReplicas: number): Metadata =>
+const withMinIsr = (rules: ControllerRules, metadata: MetadataImage, minInsyncReplicas: number): MetadataImage =>
   accepted(withSettings(rules, metadata, "orders", { minInsyncReplicas }))
 
-const deleted = (metadata: Metadata): Metadata => accepted(withoutTopic(metadata, "orders"))
+const deleted = (metadata: MetadataImage): MetadataImage => accepted(withoutTopic(metadata, "orders"))
 
 describe("the index of eligible replicas", () => {
   // Broker 3 left while the ISR was large enough, so only broker 2 is eligible.
-  const eligible = fenced(released, fenced(released, healthy, 3), 2)
+  const eligible = fenceBroker(released, fenceBroker(released, healthy, 3), 2)
   const cleared = withMinIsr(released, eligible, 1)
 
   test("locks out a broker that has crashed, once its cleared ELR belongs to a deleted topic", () => {
@@ -40,20 +40,20 @@ describe("the index of eligible replicas", () => {
   })
 
   test("keeps the entry while the broker comes back, so a later crash locks it out", () => {
-    const back = unfenced(released, registered(released, cleared, 2, afterCrash), 2)
+    const back = unfenceBroker(released, applyRegistration(released, cleared, 2, afterCrash), 2)
     expect(failsToRegister(released, deleted(back), 2, { ...afterCrash, epoch: 101 })).toBe(true)
   })
 
   test("keeps no entry under updated", () => {
-    const rules: Rules = { ...released, elrIndex: "updated" }
+    const rules: ControllerRules = { ...released, elrIndex: "updated" }
     expect(withMinIsr(rules, eligible, 1)).not.toHaveProperty("staleElrs")
   })
 
   // Broker 1 was eligible when the setting changed. It was elected later, and is the only eligible replica again.
-  const again = (rules: Rules): Metadata => {
-    const before = withMinIsr(rules, fenced(rules, eligible, 1), 1)
+  const again = (rules: ControllerRules): MetadataImage => {
+    const before = withMinIsr(rules, fenceBroker(rules, eligible, 1), 1)
     const leads = accepted(withSettings(rules, before, "orders", { uncleanElection: true }))
-    return fenced(rules, unfenced(rules, leads, 1), 1)
+    return fenceBroker(rules, unfenceBroker(rules, leads, 1), 1)
   }
 
   test("forgets a deleted topic for a broker that is eligible at that time", () => {
@@ -65,15 +65,15 @@ describe("the index of eligible replicas", () => {
     ["stale", 2],
   ] as const)("under %s, a registration changes such a partition %i times", (elrIndex, times) => {
     const rules = { ...released, elrIndex }
-    const epoch = ({ partitions }: Metadata): number => partitions["orders-0"]?.partitionEpoch ?? Number.NaN
-    expect(epoch(registered(rules, again(rules), 1, afterCrash)) - epoch(again(rules))).toBe(times)
+    const epoch = ({ partitions }: MetadataImage): number => partitions["orders-0"]?.partitionEpoch ?? Number.NaN
+    expect(epoch(applyRegistration(rules, again(rules), 1, afterCrash)) - epoch(again(rules))).toBe(times)
   })
 })
 
 describe("a last known leader that a cancellation has removed", () => {
-  const rules: Rules = { ...released, uncleanElection: "on" }
+  const rules: ControllerRules = { ...released, uncleanElection: "on" }
   const onlyTwo = accepted(withReplicas(rules, healthy, "orders-0", [2]))
-  const moving = fenced(rules, accepted(withReplicas(rules, withMinIsr(rules, onlyTwo, 1), "orders-0", [1])), 2)
+  const moving = fenceBroker(rules, accepted(withReplicas(rules, withMinIsr(rules, onlyTwo, 1), "orders-0", [1])), 2)
   const cancelled = accepted(withoutReassignment(rules, moving, "orders-0"))
 
   test("locks out the broker in the ISR after a crash", () => {
@@ -84,11 +84,11 @@ describe("a last known leader that a cancellation has removed", () => {
   })
 
   test("lets that broker in while it is fenced itself, and stays fenced until the partition has a leader", () => {
-    const bothAway = fenced(rules, cancelled, 1)
+    const bothAway = fenceBroker(rules, cancelled, 1)
     expect(failsToRegister(rules, bothAway, 2, afterCrash)).toBe(false)
-    const waiting = registered(rules, bothAway, 2, afterCrash)
+    const waiting = applyRegistration(rules, bothAway, 2, afterCrash)
     expect([1, 2].map((broker) => failsToUnfence(rules, waiting, broker))).toEqual([true, false])
-    expect(failsToUnfence(rules, unfenced(rules, waiting, 2), 1)).toBe(false)
+    expect(failsToUnfence(rules, unfenceBroker(rules, waiting, 2), 1)).toBe(false)
   })
 
   test("is not noted under atEmptyIsr", () => {
@@ -97,9 +97,9 @@ describe("a last known leader that a cancellation has removed", () => {
   })
 
   test("is left out under skipped", () => {
-    const corrected: Rules = { ...rules, removedLastLeader: "skipped" }
+    const corrected: ControllerRules = { ...rules, removedLastLeader: "skipped" }
     expect(failsToRegister(corrected, cancelled, 2, afterCrash)).toBe(false)
-    const back = unfenced(corrected, registered(corrected, cancelled, 2, afterCrash), 2)
+    const back = unfenceBroker(corrected, applyRegistration(corrected, cancelled, 2, afterCrash), 2)
     expect(back.partitions["orders-0"]).toMatchObject({ leader: 2, isr: [2] })
   })
 })

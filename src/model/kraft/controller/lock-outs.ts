@@ -1,18 +1,23 @@
 import type { BrokerId } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
-import { endsEligibility, type NewLife, registered, unfenced } from "./brokers.ts"
-import { isActive, type Rules } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import { applyRegistration, type BrokerIncarnation, endsEligibility, unfenceBroker } from "./brokers.ts"
+import { type ControllerRules, isActive } from "./elections.ts"
 import { listsDeletedTopic } from "./elr-index.ts"
 import type { PartitionRegistration } from "./partition.ts"
 
 /** Whether the controller throws at each attempt of a broker to register, and so writes nothing. */
-export const failsToRegister = (rules: Rules, metadata: Metadata, broker: BrokerId, life: NewLife): boolean =>
-  (listsDeletedTopic(metadata, broker) && endsEligibility(rules, life)) ||
-  electsRemovedLastLeader(metadata, () => registered(rules, metadata, broker, life))
+export const failsToRegister = (
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+  incarnation: BrokerIncarnation,
+): boolean =>
+  (listsDeletedTopic(metadata, broker) && endsEligibility(rules, incarnation)) ||
+  electsRemovedLastLeader(metadata, () => applyRegistration(rules, metadata, broker, incarnation))
 
 /** The same for each heartbeat that would unfence a broker. */
-export const failsToUnfence = (rules: Rules, metadata: Metadata, broker: BrokerId): boolean =>
-  electsRemovedLastLeader(metadata, () => unfenced(rules, metadata, broker))
+export const failsToUnfence = (rules: ControllerRules, metadata: MetadataImage, broker: BrokerId): boolean =>
+  electsRemovedLastLeader(metadata, () => unfenceBroker(rules, metadata, broker))
 
 /** Whether a reassignment has removed the last known leader of a partition. */
 export const hasRemovedLastLeader = ({ lastLeader, replicas }: PartitionRegistration): boolean =>
@@ -22,7 +27,7 @@ export const hasRemovedLastLeader = ({ lastLeader, replicas }: PartitionRegistra
  * If such a broker is active and next in line, the controller looks for the directory of a replica that does not exist, and throws
  * (PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor).
  */
-const electsRemovedLastLeader = (metadata: Metadata, decide: () => Metadata): boolean =>
+const electsRemovedLastLeader = (metadata: MetadataImage, decide: () => MetadataImage): boolean =>
   Object.entries(metadata.partitions).some(([name, partition]) => {
     if (!hasRemovedLastLeader(partition)) return false
     const after = decide()

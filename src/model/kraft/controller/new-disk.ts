@@ -1,13 +1,17 @@
 import type { BrokerId } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 import { isAmong } from "./directories.ts"
-import { type Rules, withChange } from "./elections.ts"
+import { type ControllerRules, withChange } from "./elections.ts"
 
 /**
  * A broker reports that its replicas are on its new disk. Each report is a change of the partition, but its election still goes
  * by the old directory. So the broker does not lead before the next change (ReplicationControlManager.handleAssignReplicasToDirs).
  */
-export function withAssignedDirectories(rules: Rules, metadata: Metadata, broker: BrokerId): Metadata {
+export function withAssignedDirectories(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  broker: BrokerId,
+): MetadataImage {
   const known = metadata.brokers[broker]
   if (known === undefined) return metadata
   const { onOldDisk, ...registration } = known
@@ -27,5 +31,5 @@ export function withAssignedDirectories(rules: Rules, metadata: Metadata, broker
  * Before 4.3 (apache/kafka#20716), this one change was built as if the cluster had no eligible leader replicas. That empties the
  * ELR, and leaves the last known leader as it is.
  */
-const rulesOfReport = (rules: Rules): Rules =>
+const rulesOfReport = (rules: ControllerRules): ControllerRules =>
   rules.elrOnNewDisk === "cleared" ? { ...rules, eligibleLeaderReplicas: "off" } : rules

@@ -5,25 +5,25 @@ import {
   isReplicaList,
   type Kafka,
 } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
+import type { MetadataImage } from "../state.ts"
 import { isActive } from "./elections.ts"
 
 /** The replicas of each of some partitions. */
-export type Assignment = readonly (readonly BrokerId[])[]
+export type TopicAssignment = readonly (readonly BrokerId[])[]
 
-export const activeBrokers = ({ brokers }: Kafka, metadata: Metadata): readonly BrokerId[] =>
+export const activeBrokers = ({ brokers }: Kafka, metadata: MetadataImage): readonly BrokerId[] =>
   brokers.filter((broker) => isActive(metadata, broker))
 
 /**
  * Places new partitions on active brokers, and on fenced ones if the active ones are too few. Undefined if no broker is active,
  * or if all together are too few (StripedReplicaPlacer).
  */
-export function placed(
+export function placeReplicas(
   kafka: Kafka,
-  metadata: Metadata,
+  metadata: MetadataImage,
   { partitions, replicationFactor }: { readonly partitions: number; readonly replicationFactor: number },
   start: AssignmentStart,
-): Assignment | undefined {
+): TopicAssignment | undefined {
   const active = activeBrokers(kafka, metadata)
   const fenced = kafka.brokers.filter((broker) => metadata.brokers[broker]?.isFenced === true)
   const onFenced = fenced.slice(0, Math.max(0, replicationFactor - active.length))
@@ -33,11 +33,15 @@ export function placed(
 }
 
 /** An administrator may name any registered brokers, also fenced ones, but each only once (validateManualPartitionAssignment). */
-export const areValidReplicas = ({ brokers }: Metadata, replicas: readonly BrokerId[]): boolean =>
+export const areValidReplicas = ({ brokers }: MetadataImage, replicas: readonly BrokerId[]): boolean =>
   isReplicaList(replicas) && replicas.every((broker) => brokers[broker] !== undefined)
 
 /** A new partition also needs an active broker to lead it, and as many replicas as the first partition. */
-export const isValidAssignment = (metadata: Metadata, assignment: Assignment, replicationFactor: number): boolean =>
+export const isValidAssignment = (
+  metadata: MetadataImage,
+  assignment: TopicAssignment,
+  replicationFactor: number,
+): boolean =>
   assignment.every(
     (replicas) =>
       areValidReplicas(metadata, replicas) &&

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest"
 import { threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
-import type { Metadata } from "../state.ts"
-import { fenced, unfenced } from "./brokers.ts"
-import type { Rules } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import { fenceBroker, unfenceBroker } from "./brokers.ts"
+import type { ControllerRules } from "./elections.ts"
 import { withReplicas } from "./reassign.ts"
 
-const rules = { reassignmentEnds: "isrKept", uncleanElection: "off" } as Rules
+const rules = { reassignmentEnds: "isrKept", uncleanElection: "off" } as ControllerRules
 const { metadata } = newestVersion(threeReplicas({}, { kafka: { brokers: 4 } }).initial)
 
-function reassigned(now: Rules, before: Metadata, target: readonly number[]): Metadata {
+function reassigned(now: ControllerRules, before: MetadataImage, target: readonly number[]): MetadataImage {
   const decision = withReplicas(now, before, "orders-0", target)
   if (typeof decision === "string") throw new Error(decision)
   return decision
@@ -32,8 +32,8 @@ test.each([
   ["missed", { leader: 1, isr: [1], replicas: [1, 2], removing: [2] }],
   ["noticed", { leader: 1, isr: [1], replicas: [1], removing: [] }],
 ] as const)("an election brings the replica that stays into the ISR: %s", (endAtElection, expected) => {
-  const now: Rules = { ...rules, eligibleLeaderReplicas: "on", endAtElection }
+  const now: ControllerRules = { ...rules, eligibleLeaderReplicas: "on", endAtElection }
   const two = reassigned(now, metadata, [1, 2])
-  const waiting = reassigned(now, fenced(now, fenced(now, two, 2), 1), [1])
-  expect(unfenced(now, waiting, 1).partitions["orders-0"]).toMatchObject(expected)
+  const waiting = reassigned(now, fenceBroker(now, fenceBroker(now, two, 2), 1), [1])
+  expect(unfenceBroker(now, waiting, 1).partitions["orders-0"]).toMatchObject(expected)
 })

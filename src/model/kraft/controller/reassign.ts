@@ -1,12 +1,12 @@
 import { type BrokerId, isBeingReassigned, originReplicas, type PartitionName, topicOf } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
-import type { Decision } from "./decision.ts"
+import type { MetadataImage } from "../state.ts"
+import type { ControllerDecision } from "./decision.ts"
 import { unlessItThrows } from "./directories.ts"
-import { allowsUncleanElection, type Rules, withChange } from "./elections.ts"
+import { allowsUncleanElection, type ControllerRules, withChange } from "./elections.ts"
 import type { PartitionRegistration } from "./partition.ts"
 import { areValidReplicas } from "./placement.ts"
 
-type Noted = Pick<PartitionRegistration, "adding" | "removing">
+type ReassignmentLists = Pick<PartitionRegistration, "adding" | "removing">
 
 const without = (brokers: readonly BrokerId[], others: readonly BrokerId[]): readonly BrokerId[] =>
   brokers.filter((broker) => !others.includes(broker))
@@ -18,11 +18,11 @@ const sorted = (brokers: readonly BrokerId[]): readonly BrokerId[] => brokers.to
  * once (PartitionReassignmentReplicas). The request never causes an unclean election, whatever the topic allows.
  */
 export function withReplicas(
-  rules: Rules,
-  metadata: Metadata,
+  rules: ControllerRules,
+  metadata: MetadataImage,
   partition: PartitionName,
   target: readonly BrokerId[],
-): Decision {
+): ControllerDecision {
   const before = metadata.partitions[partition]
   if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (!areValidReplicas(metadata, target)) return "INVALID_REPLICA_ASSIGNMENT"
@@ -32,7 +32,7 @@ export function withReplicas(
   const change = { replicas: [...target, ...removing], adding, removing }
   const after = withChange(rules, metadata, partition, {
     ...change,
-    ...(!replacesEarlierLists(rules) && stillNoted(before, change)),
+    ...(!replacesEarlierLists(rules) && keepEarlierLists(before, change)),
     election: "usual",
   })
   return unlessItThrows(rules, metadata, after)
@@ -42,7 +42,7 @@ export function withReplicas(
  * Only lists with brokers in them are changed, so that those of an earlier reassignment can remain
  * (ReplicationControlManager.changePartitionReassignment).
  */
-const stillNoted = (before: Noted, { adding, removing }: Noted): Noted => ({
+const keepEarlierLists = (before: ReassignmentLists, { adding, removing }: ReassignmentLists): ReassignmentLists => ({
   adding: adding.length > 0 ? adding : before.adding,
   removing: removing.length > 0 ? removing : before.removing,
 })
@@ -51,7 +51,11 @@ const stillNoted = (before: Noted, { adding, removing }: Noted): Noted => ({
  * Cancels a reassignment: the added replicas go. If no member of the ISR is left, the first replica becomes the ISR, even if its
  * broker is dead. That can lose records, so the topic must allow unclean elections (PartitionReassignmentRevert).
  */
-export function withoutReassignment(rules: Rules, metadata: Metadata, partition: PartitionName): Decision {
+export function withoutReassignment(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  partition: PartitionName,
+): ControllerDecision {
   const before = metadata.partitions[partition]
   if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (!isBeingReassigned(before)) return "NO_REASSIGNMENT_IN_PROGRESS"
@@ -64,4 +68,4 @@ export function withoutReassignment(rules: Rules, metadata: Metadata, partition:
 }
 
 /** A fix that no release has: a reassignment leaves nothing of the one before it. */
-const replacesEarlierLists = (rules: Rules): boolean => rules.secondReassignment === "replaces"
+const replacesEarlierLists = (rules: ControllerRules): boolean => rules.secondReassignment === "replaces"

@@ -1,19 +1,19 @@
 import type { PartitionName } from "../../broker/index.ts"
-import type { Metadata } from "../state.ts"
-import type { Decision } from "./decision.ts"
+import type { MetadataImage } from "../state.ts"
+import type { ControllerDecision } from "./decision.ts"
 import { unlessItThrows } from "./directories.ts"
-import { automaticElection, type Rules, withChange } from "./elections.ts"
+import { automaticElection, type ControllerRules, withChange } from "./elections.ts"
 
 /**
  * An administrator asks for an election. The controller reports success if the partition changes at all, even if it does not get
  * the leader that was asked for (ReplicationControlManager.electLeader).
  */
 export function withElection(
-  rules: Rules,
-  metadata: Metadata,
+  rules: ControllerRules,
+  metadata: MetadataImage,
   partition: PartitionName,
   election: "preferred" | "unclean",
-): Decision {
+): ControllerDecision {
   const before = metadata.partitions[partition]
   if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const isPreferred = election === "preferred"
@@ -27,7 +27,11 @@ export function withElection(
  * The controller's timers give a partition without a leader to a replica that can lead by now (maybeBalancePartitionLeaders,
  * maybeElectUncleanLeaders). The metadata stays the same object if they elect nobody.
  */
-export function withPeriodicElection(rules: Rules, metadata: Metadata, partition: PartitionName): Metadata {
+export function withPeriodicElection(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  partition: PartitionName,
+): MetadataImage {
   if (metadata.partitions[partition]?.leader !== null) return metadata
   const election = automaticElection(rules, metadata, partition) === "unclean" ? "unclean" : "preferred"
   const decision = withElection(rules, metadata, partition, election)

@@ -1,17 +1,17 @@
 import { sameData } from "../../../engine/data.ts"
 import { type TopicName, topicOf } from "../../broker/index.ts"
-import type { TopicSettings } from "../../broker/requests.ts"
+import type { AdminTopicSettings } from "../../broker/requests.ts"
 import { withValues } from "../../tables.ts"
-import type { Metadata, TopicRegistration } from "../state.ts"
-import type { Decision } from "./decision.ts"
-import { allowsUncleanElection, type Rules } from "./elections.ts"
+import type { MetadataImage, TopicRegistration } from "../state.ts"
+import type { ControllerDecision } from "./decision.ts"
+import { allowsUncleanElection, type ControllerRules } from "./elections.ts"
 import { withStaleEntries } from "./elr-index.ts"
 
 /** A topic with its settings. It notes whether it allows unclean elections only if it differs from the cluster in that. */
 export const topicRegistration = (
-  rules: Rules,
+  rules: ControllerRules,
   topicId: number,
-  { minInsyncReplicas, uncleanElection }: TopicSettings,
+  { minInsyncReplicas, uncleanElection }: AdminTopicSettings,
 ): TopicRegistration => ({
   topicId,
   minInsyncReplicas,
@@ -20,11 +20,11 @@ export const topicRegistration = (
 
 /** Changes the settings of a topic. That elects nobody (ConfigurationControlManager.incrementalAlterConfigs). */
 export function withSettings(
-  rules: Rules,
-  metadata: Metadata,
+  rules: ControllerRules,
+  metadata: MetadataImage,
   topic: TopicName,
-  settings: Partial<TopicSettings>,
-): Decision {
+  settings: Partial<AdminTopicSettings>,
+): ControllerDecision {
   const known = metadata.topics[topic]
   if (known === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const wasUnclean = allowsUncleanElection(rules, known)
@@ -41,7 +41,7 @@ export function withSettings(
  * Replicas that were eligible under the old `min.insync.replicas` may lack records that were acknowledged under the new one, so
  * none stays eligible. The controller forgets the last known leader too (ReplicationControlManager.removeTopicElrs).
  */
-function withoutEligibleReplicas(rules: Rules, metadata: Metadata, topic: TopicName): Metadata {
+function withoutEligibleReplicas(rules: ControllerRules, metadata: MetadataImage, topic: TopicName): MetadataImage {
   const partitions = Object.entries(metadata.partitions).map(([partition, before]) => {
     if (topicOf(partition) !== topic) return [partition, before]
     const after = { ...before, elr: [], lastLeader: keepsLastLeader(rules) ? before.lastLeader : null }
@@ -51,7 +51,7 @@ function withoutEligibleReplicas(rules: Rules, metadata: Metadata, topic: TopicN
 }
 
 /** KAFKA-16540: replicas stayed eligible when `min.insync.replicas` changed. */
-const keepsEligibleReplicas = (rules: Rules): boolean => rules.elrOnMinIsrChange === "kept"
+const keepsEligibleReplicas = (rules: ControllerRules): boolean => rules.elrOnMinIsrChange === "kept"
 
 /** A fix that no release has: the last known leader outlasts a change of `min.insync.replicas`. */
-const keepsLastLeader = (rules: Rules): boolean => rules.lastLeaderOnMinIsrChange === "kept"
+const keepsLastLeader = (rules: ControllerRules): boolean => rules.lastLeaderOnMinIsrChange === "kept"

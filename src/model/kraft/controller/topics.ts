@@ -1,28 +1,28 @@
 import { applyRule } from "../../apply-rule.ts"
 import { type BrokerId, partitionName, type TopicName } from "../../broker/index.ts"
-import type { TopicSettings } from "../../broker/requests.ts"
+import type { AdminTopicSettings } from "../../broker/requests.ts"
 import type { ElectLeaderInput } from "../../rule-inputs.ts"
 import { withValues } from "../../tables.ts"
 import type { Kraft } from "../kraft.ts"
 import { partitionsOf } from "../metadata-delta.ts"
-import type { Metadata } from "../state.ts"
-import type { Decision } from "./decision.ts"
-import { isActive, type Rules, replicationFactorOf } from "./elections.ts"
+import type { MetadataImage } from "../state.ts"
+import type { ControllerDecision } from "./decision.ts"
+import { type ControllerRules, isActive, replicationFactorOf } from "./elections.ts"
 import { withOrphanedEntries } from "./elr-index.ts"
 import type { PartitionRegistration } from "./partition.ts"
-import { type Assignment, isValidAssignment, placed } from "./placement.ts"
+import { isValidAssignment, placeReplicas, type TopicAssignment } from "./placement.ts"
 import { topicRegistration } from "./topic-settings.ts"
 
-interface NewTopic extends TopicSettings {
+interface NewTopic extends AdminTopicSettings {
   readonly topic: TopicName
   readonly topicId: number
-  readonly assignment: Assignment
+  readonly assignment: TopicAssignment
 }
 
 /** A new partition: the first active replica leads, and all active ones are in the ISR (ReplicationControlManager.buildPartitionRegistration). */
 function newPartition(
-  rules: Rules,
-  metadata: Metadata,
+  rules: ControllerRules,
+  metadata: MetadataImage,
   partition: string,
   replicas: readonly BrokerId[],
 ): PartitionRegistration {
@@ -61,13 +61,17 @@ function newPartition(
 }
 
 /** Creates a topic whose partitions have been placed. */
-export function withTopic(rules: Rules, metadata: Metadata, created: NewTopic): Metadata {
+export function withTopic(rules: ControllerRules, metadata: MetadataImage, created: NewTopic): MetadataImage {
   const topics = withValues(metadata.topics, [[created.topic, topicRegistration(rules, created.topicId, created)]])
   return withPartitions(rules, { ...metadata, topics }, created.topic, created.assignment)
 }
 
 /** Creates a topic on the brokers that an administrator has named (ReplicationControlManager.createTopic). */
-export function withAssignedTopic(rules: Rules, metadata: Metadata, created: NewTopic): Decision {
+export function withAssignedTopic(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  created: NewTopic,
+): ControllerDecision {
   const { topic, assignment, minInsyncReplicas } = created
   if (metadata.topics[topic] !== undefined) return "TOPIC_ALREADY_EXISTS"
   if (minInsyncReplicas < 1) return "INVALID_CONFIG"
@@ -79,10 +83,10 @@ export function withAssignedTopic(rules: Rules, metadata: Metadata, created: New
 /** Adds partitions: those with the given replicas, or a number that the controller places (createPartitions). */
 export function withMorePartitions(
   { kafka, rules }: Pick<Kraft, "kafka" | "rules">,
-  metadata: Metadata,
+  metadata: MetadataImage,
   topic: TopicName,
-  wanted: Assignment | number,
-): Decision {
+  wanted: TopicAssignment | number,
+): ControllerDecision {
   if (metadata.topics[topic] === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const replicationFactor = replicationFactorOf(metadata, topic)
   if (typeof wanted !== "number")
@@ -90,13 +94,19 @@ export function withMorePartitions(
       ? withPartitions(rules, metadata, topic, wanted)
       : "INVALID_REPLICA_ASSIGNMENT"
   const start = { startIndex: 0, shift: 0, firstPartition: partitionCount(metadata, topic) }
-  const assignment = placed(kafka, metadata, { partitions: wanted, replicationFactor }, start)
+  const assignment = placeReplicas(kafka, metadata, { partitions: wanted, replicationFactor }, start)
   return assignment === undefined ? "INVALID_REPLICATION_FACTOR" : withPartitions(rules, metadata, topic, assignment)
 }
 
-export const partitionCount = (metadata: Metadata, topic: TopicName): number => partitionsOf(metadata, topic).length
+export const partitionCount = (metadata: MetadataImage, topic: TopicName): number =>
+  partitionsOf(metadata, topic).length
 
-function withPartitions(rules: Rules, metadata: Metadata, topic: TopicName, assignment: Assignment): Metadata {
+function withPartitions(
+  rules: ControllerRules,
+  metadata: MetadataImage,
+  topic: TopicName,
+  assignment: TopicAssignment,
+): MetadataImage {
   const first = partitionCount(metadata, topic)
   const added = assignment.map((replicas, index) => {
     const partition = partitionName(topic, first + index)
@@ -106,7 +116,7 @@ function withPartitions(rules: Rules, metadata: Metadata, topic: TopicName, assi
 }
 
 /** A topic is gone with one record, and its name is free at once (ReplicationControlManager.deleteTopic). */
-export function withoutTopic(metadata: Metadata, topic: TopicName): Decision {
+export function withoutTopic(metadata: MetadataImage, topic: TopicName): ControllerDecision {
   if (metadata.topics[topic] === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
   const topics = withValues(metadata.topics, [[topic, undefined]])
   const removed = partitionsOf(metadata, topic).map((partition) => [partition, undefined] as const)
@@ -114,4 +124,4 @@ export function withoutTopic(metadata: Metadata, topic: TopicName): Decision {
 }
 
 /** Before 3.0 (KAFKA-13083), all replicas of a new partition were in its ISR, even those of fenced brokers. */
-const admitsFencedReplicas = (rules: Rules): boolean => rules.newIsr === "assigned"
+const admitsFencedReplicas = (rules: ControllerRules): boolean => rules.newIsr === "assigned"

@@ -1,15 +1,15 @@
 import type { Happening, Where } from "../../../engine/index.ts"
-import { brokerIds, partitionsTold } from "../../broker/descriptions/focus.ts"
+import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { connected } from "../../network/channels.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { listsDeletedTopic } from "../controller/elr-index.ts"
 import { hasRemovedLastLeader } from "../controller/lock-outs.ts"
 import { newestVersion } from "../metadata-log.ts"
 import { controllerProcess } from "../names.ts"
 import { isSameVersion } from "../quorum/voters.ts"
-import type { BrokerRegistration, KraftCluster, Metadata } from "../state.ts"
+import type { BrokerRegistration, KraftCluster, MetadataImage } from "../state.ts"
 
 /** Whether a new controller lacks the newest decision of the last one. */
 export function hasLostMetadata(before: KraftCluster, after: KraftCluster): boolean {
@@ -20,7 +20,7 @@ export function hasLostMetadata(before: KraftCluster, after: KraftCluster): bool
 }
 
 /** What the controller has decided about brokers. */
-export function logNews(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
+export function describeMetadataLog(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
   const old = newestVersion(before)
   const now = newestVersion(after)
   if (hasLostMetadata(before, after))
@@ -29,13 +29,13 @@ export function logNews(before: KraftCluster, after: KraftCluster, where: Where)
     const was = old.metadata.brokers[id]
     const is = now.metadata.brokers[id]
     const isOut = is?.isFenced && was?.isFenced === false
-    const news = [
-      ...registrationNews(was, is),
-      ...(isOut ? keptRoles([old.metadata, now.metadata], id, partitionsTold(after, where)) : []),
+    const events = [
+      ...describeRegistration(was, is),
+      ...(isOut ? describeKeptRoles([old.metadata, now.metadata], id, findShownPartitions(after, where)) : []),
     ]
     const { mustRead } = after.followers[id] ?? {}
     const stopsAt = after.controller.stopping[id]
-    const waits = those(
+    const waits = selectWhere(
       [
         mustRead !== undefined && mustRead !== before.followers[id]?.mustRead,
         `stays fenced until it has read offset ${mustRead}`,
@@ -45,14 +45,17 @@ export function logNews(before: KraftCluster, after: KraftCluster, where: Where)
         `may stop once the others have read offset ${stopsAt}`,
       ],
     )
-    return [...news, ...waits].map((does) => ({ who: `broker ${id}`, does }))
+    return [...events, ...waits].map((does) => ({ who: `broker ${id}`, does }))
   })
 }
 
-function registrationNews(was: BrokerRegistration | undefined, is: BrokerRegistration | undefined): readonly string[] {
-  if (is === undefined) return those([was, "is unregistered"])
+function describeRegistration(
+  was: BrokerRegistration | undefined,
+  is: BrokerRegistration | undefined,
+): readonly string[] {
+  if (is === undefined) return selectWhere([was, "is unregistered"])
   const isNew = was?.epoch !== is.epoch
-  return those(
+  return selectWhere(
     [isNew, `registers with broker epoch ${is.epoch}`],
     [was && was.isFenced !== is.isFenced, is.isFenced ? "is fenced" : "is unfenced"],
     [is.isStopping && !was?.isStopping, "is marked as shutting down"],
@@ -60,21 +63,21 @@ function registrationNews(was: BrokerRegistration | undefined, is: BrokerRegistr
 }
 
 /** A broker that is fenced loses its partitions in the same decision. */
-const keptRoles = (
-  [old, { partitions }]: readonly [Metadata, Metadata],
+const describeKeptRoles = (
+  [old, { partitions }]: readonly [MetadataImage, MetadataImage],
   broker: BrokerId,
-  told: readonly string[],
+  shown: readonly string[],
 ): readonly string[] =>
-  told
+  shown
     .filter((partition) => partitions[partition]?.leader === broker && old.partitions[partition]?.leader === broker)
     .map((partition) => `stays the leader of ${partition} in epoch ${partitions[partition]?.leaderEpoch}`)
 
 /** Why brokers of a cluster at rest take no part in it, or still count although they are gone. */
-export function stuckBrokers(state: KraftCluster, where: Where): readonly string[] {
+export function explainStuckBrokers(state: KraftCluster, where: Where): readonly string[] {
   const { offset, metadata } = newestVersion(state)
   const { brokers } = metadata
   return brokerIds(state).flatMap((id) => {
-    const troubles = those(
+    const problems = selectWhere(
       [!connected(state.links, brokerProcess(id), controllerProcess), "cannot reach the controller"],
       [brokers[id]?.epoch !== state.brokers[id]?.brokerEpoch, "has no registration of its own"],
       [brokers[id]?.isFenced, "is fenced"],
@@ -85,18 +88,18 @@ export function stuckBrokers(state: KraftCluster, where: Where): readonly string
       ],
     )
     const isForgotten = brokers[id]?.isFenced === false && !state.controller.sessions.includes(id)
-    const overlooked = those([
+    const overlooked = selectWhere([
       isForgotten,
       "is never fenced, because the controller has no session for it that could expire",
     ])
-    const told = (isUp(state, id) ? troubles.slice(0, 1) : overlooked).map((text) => `Broker ${id} ${text}.`)
-    return isUp(state, id) && brokers[id]?.isFenced ? [...told, ...lockOutReasons(metadata, id)] : told
+    const shown = (isUp(state, id) ? problems.slice(0, 1) : overlooked).map((text) => `Broker ${id} ${text}.`)
+    return isUp(state, id) && brokers[id]?.isFenced ? [...shown, ...explainLockOut(metadata, id)] : shown
   })
 }
 
 /** Why the controller may throw at the requests of a broker that cannot join. */
-const lockOutReasons = (metadata: Metadata, broker: BrokerId): readonly string[] => [
-  ...those([
+const explainLockOut = (metadata: MetadataImage, broker: BrokerId): readonly string[] => [
+  ...selectWhere([
     listsDeletedTopic(metadata, broker),
     `The controller's index of eligible replicas still lists broker ${broker} for a deleted topic.`,
   ]),

@@ -1,22 +1,22 @@
 import type { Happening, Message, Where } from "../../../engine/index.ts"
-import { brokerIds, partitionsTold } from "../../broker/descriptions/focus.ts"
-import { leaderText } from "../../broker/descriptions/messages.ts"
+import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.ts"
+import { formatLeader } from "../../broker/descriptions/messages.ts"
 import { type Replica, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import type { PartitionRegistration } from "../controller/partition.ts"
 import { versionAt } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
 
 /** The new leader epochs and the deletions that replicas have not read yet, as messages from the controller. */
-export function unreadMetadata(state: KraftCluster, where: Where): readonly Message[] {
+export function describeUnreadMetadata(state: KraftCluster, where: Where): readonly Message[] {
   const { versions } = state.metadataLog
-  return partitionsTold(state, where).flatMap((partition) =>
+  return findShownPartitions(state, where).flatMap((partition) =>
     versions.slice(1).flatMap(({ offset, metadata }, index) => {
       const was = versions[index]?.metadata.partitions[partition]
       const is = metadata.partitions[partition]
       if (was?.leaderEpoch === is?.leaderEpoch) return []
-      const content = is ? leaderText(is.leader, is.leaderEpoch) : `${partition} is deleted`
+      const content = is ? formatLeader(is.leader, is.leaderEpoch) : `${partition} is deleted`
       return ((is ?? was)?.replicas ?? [])
         .filter((broker) => isUp(state, broker) && (state.followers[broker]?.position ?? offset) < offset)
         .map((broker) => ({ from: "controller", to: `broker ${broker}`, name: "metadata update", content }))
@@ -25,25 +25,25 @@ export function unreadMetadata(state: KraftCluster, where: Where): readonly Mess
 }
 
 /** What brokers have read, where they do not act on it as a reader expects. */
-export function readingNews(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
+export function describeMetadataReads(before: KraftCluster, after: KraftCluster, where: Where): readonly Happening[] {
   return brokerIds(after).flatMap((id) => {
     const position = after.followers[id]?.position ?? null
     if (position === null || position === before.followers[id]?.position) return []
     const { partitions } = versionAt(after.metadataLog, position).metadata
-    return partitionsTold(after, where).flatMap((partition) => {
+    return findShownPartitions(after, where).flatMap((partition) => {
       const [was, is] = [before, after].map(({ replicas }) => replicas[replicaName(id, partition)])
       const read = partitions[partition]
       const isStray = (is?.leadership || is?.fetcher) && !read?.replicas.includes(id)
-      return those(
+      return selectWhere(
         [isStray, `reads that it is no longer assigned its replica of ${partition}, but keeps it running`],
-        [was && is && read && isUpsetBy(read, was, is), `reads an ISR change of ${partition} that it knows already`],
+        [was && is && read && isIsrResetBy(read, was, is), `reads an ISR change of ${partition} that it knows already`],
       ).map((does) => ({ who: `broker ${id}`, does }))
     })
   })
 }
 
 /** Whether a state that is no news to a leader changes its ISR, or the change that it waits for. */
-const isUpsetBy = (read: PartitionRegistration, was: Replica, { leadership }: Replica): boolean =>
+const isIsrResetBy = (read: PartitionRegistration, was: Replica, { leadership }: Replica): boolean =>
   read.partitionEpoch <= was.partitionEpoch &&
   was.leadership !== null &&
   leadership !== null &&

@@ -1,11 +1,11 @@
-import type { Places } from "../../broker/descriptions/places.ts"
-import type { Deeds } from "../../story-parts.ts"
+import type { ViolationTemplates } from "../../broker/descriptions/places.ts"
+import type { ActionDescriptions } from "../../story-parts.ts"
 
 const broker = "broker {broker}"
 const controller = "the controller"
 
 /** What happens only with KRaft. */
-export const deeds: Deeds = {
+export const actionDescriptions: ActionDescriptions = {
   RegisterBroker: [broker, "sends a registration request", "minor"],
   RegisterBeforeFencing: [broker, "comes back before the controller has fenced it"],
   RegisterAgain: [broker, "repeats its registration while it runs"],
@@ -24,7 +24,7 @@ export const deeds: Deeds = {
 }
 
 /** Where the properties about the controller and its quorum are violated. */
-export const places: Places = {
+export const violationTemplates: ViolationTemplates = {
   "isr-members-are-live": [
     "Broker {broker} joins the ISR of {partition} while it is fenced or shutting down.",
     "Broker {leader} is the leader of {partition} in epoch {leaderEpoch} while it is fenced or shutting down.",

@@ -1,11 +1,11 @@
 import type { Happening, Step, Summary, Where } from "../../../engine/index.ts"
-import { restartsWith } from "../../member-lists.ts"
-import { type Deeds, deedIn, type StoryPart, those } from "../../story-parts.ts"
+import { describeRestartWithMembers } from "../../member-lists.ts"
+import { type ActionDescriptions, describeAction, selectWhere, type TimelinePart } from "../../story-parts.ts"
 import type { KraftCluster } from "../state.ts"
-import { stuckElection } from "./stuck-election.ts"
-import { lastOf, type Voter, type VoterId, votersOf } from "./voters.ts"
+import { explainStuckElection } from "./stuck-election.ts"
+import { lastVersionOf, type Voter, type VoterId, votersOf } from "./voters.ts"
 
-const called = (id: VoterId | null): string => `controller ${id}`
+const formatController = (id: VoterId | null): string => `controller ${id}`
 
 const roles: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
   leader: () => "leads",
@@ -18,7 +18,7 @@ const roles: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
 
 const changes: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
   leader: ({ epoch }) => `is elected leader of epoch ${epoch} of the quorum`,
-  follower: ({ leader, epoch }) => `follows ${called(leader)} in epoch ${epoch}`,
+  follower: ({ leader, epoch }) => `follows ${formatController(leader)} in epoch ${epoch}`,
   prospective: () => "requests pre-votes",
   candidate: ({ epoch }) => `stands for election in epoch ${epoch}`,
   resigned: () => "resigns",
@@ -28,7 +28,7 @@ const changes: Readonly<Record<Voter["role"], (voter: Voter) => string>> = {
 const voter = "controller {voter}"
 
 /** Describes the actions of the quorum. An entry is minor if the description of the role change says more. */
-const deeds: Deeds = {
+const actionDescriptions: ActionDescriptions = {
   AddVoter: [voter, "is being added to the voters"],
   RemoveVoter: [voter, "is being removed from the voters"],
   RemovalTimesOut: ["the request to remove the leader", "times out"],
@@ -56,23 +56,23 @@ const votersIn = ({ quorum }: KraftCluster): readonly (readonly [VoterId, Voter]
   Object.entries(quorum).map(([id, one]) => [Number(id), one])
 
 /** Why nobody is elected. It counts majorities, so it does not apply to a user's rules for elections. */
-export const electionStory: StoryPart<KraftCluster> = {
-  reasons: (state, _where, _property, isHealed) => (isHealed ? stuckElection(state) : []),
+export const electionTimeline: TimelinePart<KraftCluster> = {
+  reasons: (state, _where, _property, isHealed) => (isHealed ? explainStuckElection(state) : []),
 }
 
 /** The controllers of the quorum, if they take steps of their own. */
-export const quorumStory: StoryPart<KraftCluster> = {
+export const quorumTimeline: TimelinePart<KraftCluster> = {
   summary,
   legend: "@4: the metadata ends at offset 4.",
   happenings: (before, after, step, where) => [
-    ...deedIn(deeds, step),
-    ...newMembers(step),
-    ...votes(after, step),
+    ...describeAction(actionDescriptions, step),
+    ...describeNewMembers(step),
+    ...describeVote(after, step),
     // A vote comes before the election that it decides.
     ...votersIn(after)
       .toSorted(([, a], [, b]) => Number(a.role === "leader") - Number(b.role === "leader"))
-      .flatMap(([id, one]) => newsOf(before, after, id, one)),
-    ...(showsLogs(after, where) ? logNews(before, after) : []),
+      .flatMap(([id, one]) => describeVoter(before, after, id, one)),
+    ...(showsLogs(after, where) ? describeLog(before, after) : []),
   ],
 }
 
@@ -84,30 +84,30 @@ function summary(state: KraftCluster, where: Where): Summary {
   const isDetailed = showsLogs(state, where)
   const columns = votersIn(state).map(([id, one]) => {
     const role = one.isUp ? roles[one.role](one) : "down"
-    return [called(id), isDetailed ? `${role} e${one.epoch} @${lastOf(state, id).offset}` : role]
+    return [formatController(id), isDetailed ? `${role} e${one.epoch} @${lastVersionOf(state, id).offset}` : role]
   })
   return { ...Object.fromEntries(columns), ...(isDetailed && { committed: `@${state.metadataLog.committed}` }) }
 }
 
-function newMembers({ action, choice }: Step): readonly Happening[] {
+function describeNewMembers({ action, choice }: Step): readonly Happening[] {
   if (action !== "RestartControllerWithMembers") return []
-  const who = called((choice as { readonly voter: VoterId }).voter)
-  return [{ who, does: restartsWith(choice), implies: [`${who} restarts`] }]
+  const who = formatController((choice as { readonly voter: VoterId }).voter)
+  return [{ who, does: describeRestartWithMembers(choice), implies: [`${who} restarts`] }]
 }
 
-function newsOf(before: KraftCluster, after: KraftCluster, id: VoterId, is: Voter): readonly Happening[] {
+function describeVoter(before: KraftCluster, after: KraftCluster, id: VoterId, is: Voter): readonly Happening[] {
   const was = before.quorum[id]
   if (was === undefined || was === is) return []
-  const who = called(id)
+  const who = formatController(id)
   if (was.isUp !== is.isUp) return [{ who, does: is.isUp ? "restarts" : "crashes" }]
   const isNew = was.role !== is.role || was.leader !== is.leader || was.epoch !== is.epoch
   const hasVoted =
     is.votedFor !== null && is.votedFor !== id && (was.votedFor !== is.votedFor || was.epoch !== is.epoch)
-  const change = hasVoted ? `votes for ${called(is.votedFor)} in epoch ${is.epoch}` : changes[is.role](is)
-  const had = lastOf(before, id).offset
-  const has = lastOf(after, id).offset
-  const arrow = { from: called(is.leader), to: who, says: "metadata" }
-  return those<Happening>(
+  const change = hasVoted ? `votes for ${formatController(is.votedFor)} in epoch ${is.epoch}` : changes[is.role](is)
+  const had = lastVersionOf(before, id).offset
+  const has = lastVersionOf(after, id).offset
+  const arrow = { from: formatController(is.leader), to: who, says: "metadata" }
+  return selectWhere<Happening>(
     [isNew || hasVoted, { who, does: change, ...(is.role === "leader" && { isTurn: true }) }],
     [is.joining !== null && was.joining === null, { who, does: "waits for the response to its join request" }],
     [is.role === "follower" && has > had, { who, does: `replicates the metadata up to offset ${has}`, arrow }],
@@ -116,16 +116,16 @@ function newsOf(before: KraftCluster, after: KraftCluster, id: VoterId, is: Vote
 }
 
 /** What the newest leader appends and commits. */
-function logNews(before: KraftCluster, after: KraftCluster): readonly Happening[] {
+function describeLog(before: KraftCluster, after: KraftCluster): readonly Happening[] {
   const { voter: leader, isActive } = after.controller
   if (leader == null) return []
-  const who = called(leader)
-  const had = lastOf(before, leader).offset
-  const has = lastOf(after, leader).offset
+  const who = formatController(leader)
+  const had = lastVersionOf(before, leader).offset
+  const has = lastVersionOf(after, leader).offset
   const voters = votersOf(after, leader).join()
   const what = voters === votersOf(before, leader).join() ? `offset ${has}` : `the voters ${voters} at offset ${has}`
   const { committed } = after.metadataLog
-  return those(
+  return selectWhere(
     [has > had, { who, does: `appends ${what}` }],
     [committed > before.metadataLog.committed, { who, does: `commits offset ${committed}` }],
     [isActive && !before.controller.isActive, { who, does: "becomes active" }],
@@ -133,17 +133,21 @@ function logNews(before: KraftCluster, after: KraftCluster): readonly Happening[
 }
 
 /** A request for a vote, and its response. */
-function votes({ quorum }: KraftCluster, { action, choice }: Step): readonly Happening[] {
+function describeVote({ quorum }: KraftCluster, { action, choice }: Step): readonly Happening[] {
   if (action !== "RequestVote") return []
   const { from, to } = choice as { readonly from: VoterId; readonly to: VoterId }
   const isRefused = quorum[from]?.refusals.includes(to) === true
-  const does = isRefused ? `rejects ${called(from)}` : `responds to ${called(from)}`
+  const does = isRefused ? `rejects ${formatController(from)}` : `responds to ${formatController(from)}`
   return [
     {
-      who: called(to),
+      who: formatController(to),
       does,
       ...(!isRefused && { isMinor: true }),
-      arrow: { from: called(from), to: called(to), says: isRefused ? "vote request, rejected" : "vote request" },
+      arrow: {
+        from: formatController(from),
+        to: formatController(to),
+        says: isRefused ? "vote request, rejected" : "vote request",
+      },
     },
   ]
 }

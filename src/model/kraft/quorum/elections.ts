@@ -2,10 +2,10 @@ import { type Action, action } from "../../../engine/model.ts"
 import { carries, connected } from "../../network/channels.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { enterEpoch, follow } from "./leadership.ts"
-import { canStand, isFirst, isUnasked, isWithoutLeader } from "./timing.ts"
-import { changesByVote, exchangeVote, stand } from "./vote.ts"
-import { controllerName, isStanding, lists, type OneVoter, type VoterId, voterIn } from "./voters.ts"
+import { becomeFollower, enterEpoch } from "./leadership.ts"
+import { awaitsVote, canStand, isFirst, isWithoutLeader } from "./timing.ts"
+import { changesByVote, exchangeVote, startElection } from "./vote.ts"
+import { controllerName, isCampaigning, listsVoter, type VoterChoice, type VoterId, voterIn } from "./voters.ts"
 
 interface Exchange {
   readonly from: VoterId
@@ -14,25 +14,25 @@ interface Exchange {
 
 /** Voters elect a leader. A request and its response are one step. */
 export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
-  const voters: readonly OneVoter[] = ids.map((voter) => ({ voter }))
+  const voters: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
   const pairs: readonly Exchange[] = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to })))
   const cites = ["kraft.vote", "kraft.pre-vote", "kraft.removed-voter", "kraft.observer-election"]
 
-  const standForElection = action<KraftCluster, OneVoter>("StandForElection", {
+  const standForElection = action<KraftCluster, VoterChoice>("StandForElection", {
     kind: "protocol",
     cites,
     choices: voters,
     guard: (state, { voter }) => isWithoutLeader(kraft, state, voter),
-    effect: (draft, { voter }) => stand(kraft, draft, voter, false),
+    effect: (draft, { voter }) => startElection(kraft, draft, voter, false),
   })
 
-  const timeOutEarly = action<KraftCluster, OneVoter>("TimeOutEarly", {
+  const timeOutEarly = action<KraftCluster, VoterChoice>("TimeOutEarly", {
     kind: "fault",
     spends: "electionTimeouts",
     cites,
     choices: voters,
-    guard: (state, { voter }) => canStand(kraft, state, voter) && !isStanding(voterIn(state, voter)),
-    effect: (draft, { voter }) => stand(kraft, draft, voter, true),
+    guard: (state, { voter }) => canStand(kraft, state, voter) && !isCampaigning(voterIn(state, voter)),
+    effect: (draft, { voter }) => startElection(kraft, draft, voter, true),
   })
 
   const requestVote = action<KraftCluster, Exchange>("RequestVote", {
@@ -40,7 +40,7 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
     cites,
     choices: pairs,
     guard: (state, { from, to }) =>
-      isUnasked(kraft, state, from, to) &&
+      awaitsVote(kraft, state, from, to) &&
       isFirst(kraft, state, from) &&
       carries(state.links, controllerName(from), controllerName(to)) &&
       (connected(state.links, controllerName(from), controllerName(to)) || changesByVote(kraft, state, from, to)),
@@ -58,7 +58,7 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
       if (leader.role !== "leader" || !leader.isUp || !other.isUp || other.role === "leader") return false
       if (!carries(state.links, controllerName(from), controllerName(to))) return false
       // A controller that the leader does not list finds it by a request of its own.
-      if (!lists(state, from, to) && !lists(state, to, from)) return false
+      if (!listsVoter(state, from, to) && !listsVoter(state, to, from)) return false
       if (other.epoch > leader.epoch) return carries(state.links, controllerName(to), controllerName(from))
       return other.epoch < leader.epoch || (other.role !== "follower" && other.role !== "resigned")
     },
@@ -66,7 +66,7 @@ export function electionActions(kraft: Kraft, ids: readonly VoterId[]): Action<K
       const leader = voterIn(draft, from)
       const other = voterIn(draft, to)
       if (other.epoch > leader.epoch) enterEpoch(draft, from, other.epoch)
-      else follow(draft, to, from, leader.epoch)
+      else becomeFollower(draft, to, from, leader.epoch)
     },
   })
 

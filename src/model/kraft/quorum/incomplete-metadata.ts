@@ -3,15 +3,16 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
-import { change } from "./leadership.ts"
+import { changeVoter } from "./leadership.ts"
 import { hasCommitted } from "./processes.ts"
-import { type OneVoter, type Quorum, type Voter, type VoterId, voterIn } from "./voters.ts"
+import { type KraftQuorumState, type Voter, type VoterChoice, type VoterId, voterIn } from "./voters.ts"
 
-const halt = (draft: Draft<KraftCluster>, id: VoterId): void => change(draft, id, { isUp: false, role: "unattached" })
+const halt = (draft: Draft<KraftCluster>, id: VoterId): void =>
+  changeVoter(draft, id, { isUp: false, role: "unattached" })
 
 /** A standby controller applies committed records some time after it has fetched them, and that can fail. */
 export const failedReplayActions = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
-  action<KraftCluster, OneVoter>("FailToApplyRecord", {
+  action<KraftCluster, VoterChoice>("FailToApplyRecord", {
     kind: "fault",
     spends: "failedReplays",
     cites: ["kraft.failed-replay"],
@@ -26,10 +27,10 @@ export const failedReplayActions = (kraft: Kraft, ids: readonly VoterId[]): Acti
 
 /** The snapshot at the start of a controller's log is deleted, and an operator restores it. */
 export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
-  const choices: readonly OneVoter[] = ids.map((voter) => ({ voter }))
+  const choices: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
   const cites = ["kraft.missing-snapshot"]
 
-  const deleteSnapshot = action<KraftCluster, OneVoter>("DeleteSnapshot", {
+  const deleteSnapshot = action<KraftCluster, VoterChoice>("DeleteSnapshot", {
     kind: "fault",
     spends: "snapshotsDeleted",
     cites,
@@ -42,7 +43,7 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
   })
 
   /** An exception ends the thread that takes part in the quorum (KafkaRaftClient.updateListenersProgress). */
-  const failToLoad = action<KraftCluster, OneVoter>("FailToLoadSnapshot", {
+  const failToLoad = action<KraftCluster, VoterChoice>("FailToLoadSnapshot", {
     kind: "protocol",
     cites,
     choices,
@@ -50,7 +51,7 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
     effect: (draft, { voter }) => halt(draft, voter),
   })
 
-  const restore = action<KraftCluster, OneVoter>("RestoreSnapshot", {
+  const restore = action<KraftCluster, VoterChoice>("RestoreSnapshot", {
     kind: "healing",
     cites,
     choices,
@@ -64,7 +65,7 @@ export function deletedSnapshotActions(_: Kraft, ids: readonly VoterId[]): Actio
   return [deleteSnapshot, failToLoad, restore]
 }
 
-const knowsHighWatermark = (state: Quorum, id: VoterId): boolean =>
+const knowsHighWatermark = (state: KraftQuorumState, id: VoterId): boolean =>
   state.controller.voter === id
     ? committedVersion(state).epoch === state.controller.epoch
     : voterIn(state, id).hasFetched

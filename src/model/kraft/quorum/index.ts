@@ -1,8 +1,8 @@
 import type { Action } from "../../../engine/model.ts"
-import { type Budgets, withAftermath } from "../../budgets.ts"
+import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
 import { allLinks } from "../../network/state.ts"
 import type { Kraft } from "../kraft.ts"
-import type { KraftCluster, Metadata } from "../state.ts"
+import type { KraftCluster, MetadataImage } from "../state.ts"
 import { electionActions } from "./elections.ts"
 import { deletedSnapshotActions, failedReplayActions } from "./incomplete-metadata.ts"
 import { membershipActions } from "./membership.ts"
@@ -10,7 +10,7 @@ import { newDiskActions } from "./new-disk.ts"
 import { controllerProcessActions } from "./processes.ts"
 import { replicationActions } from "./replication.ts"
 import { changesStaticVoters, restartWithVoters } from "./static-voters.ts"
-import { controllerName, freshVoter, type VoterId } from "./voters.ts"
+import { controllerName, newVoter, type VoterId } from "./voters.ts"
 
 /** Everything that the controllers do among themselves. */
 export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Budgets): Action<KraftCluster>[] {
@@ -18,7 +18,7 @@ export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Bu
     ...(changesStaticVoters(kraft.rules, budgets) ? [restartWithVoters(kraft, ids)] : membershipActions(kraft, ids)),
     ...newDiskActions(kraft, ids),
     ...failedReplayActions(kraft, ids),
-    ...withAftermath(budgets, deletedSnapshotActions(kraft, ids)),
+    ...withFollowUpSteps(budgets, deletedSnapshotActions(kraft, ids)),
   ]
   return [
     ...electionActions(kraft, ids),
@@ -31,13 +31,13 @@ export function votersActions(kraft: Kraft, ids: readonly VoterId[], budgets: Bu
 export const controllerLinks = (ids: readonly VoterId[]): readonly string[] => allLinks(ids.map(controllerName))
 
 /** Controllers that have just been started, on disks that were formatted alike. */
-export function startedQuorum(
+export function newQuorum(
   ids: readonly VoterId[],
-  metadata: Metadata,
+  metadata: MetadataImage,
   voters: readonly VoterId[] | undefined,
 ): Pick<KraftCluster, "quorum" | "metadataLog" | "controller"> {
   const first = { offset: 0, metadata, epoch: 0, ...(voters !== undefined && { voters }) }
-  const voter = freshVoter(first)
+  const voter = newVoter(first)
   return {
     quorum: Object.fromEntries(ids.map((id) => [id, voter])),
     metadataLog: { versions: [first], committed: 0 },

@@ -1,16 +1,16 @@
 import type { Draft } from "immer"
-import { commit, dropAnswers, newController } from "../active-controller.ts"
+import { commit, dropResponses, newController } from "../active-controller.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion, versionAt } from "../metadata-log.ts"
-import type { ActiveController, KraftCluster, Version } from "../state.ts"
+import type { ActiveController, KraftCluster, VersionedMetadata } from "../state.ts"
 import { listedKey } from "./directories.ts"
 import { isCommitQuorum } from "./quorums.ts"
-import { lastOf, logOf, noAnswers, type Voter, type VoterId, votersOf } from "./voters.ts"
+import { lastVersionOf, logOf, newRoleState, type Voter, type VoterId, votersOf } from "./voters.ts"
 
 /** Changes a controller. If it was the newest leader, it leads no longer. */
-export function change(draft: Draft<KraftCluster>, id: VoterId, to: Partial<Voter>): void {
+export function changeVoter(draft: Draft<KraftCluster>, id: VoterId, to: Partial<Voter>): void {
   retire(draft, id)
-  Object.assign(draft.quorum[id] as Draft<Voter>, { ...noAnswers(), ...to })
+  Object.assign(draft.quorum[id] as Draft<Voter>, { ...newRoleState(), ...to })
 }
 
 /** The newest leader keeps its log, and what was not committed has no response. */
@@ -21,26 +21,26 @@ function retire(draft: Draft<KraftCluster>, id: VoterId): void {
   voter.log = [...metadataLog.versions]
   controller.voter = null
   controller.isActive = false
-  dropAnswers(draft, metadataLog.committed)
+  dropResponses(draft, metadataLog.committed)
 }
 
 /** A controller learns of a later epoch, and of no leader in it (KafkaRaftClient.transitionToUnattached). */
 export const enterEpoch = (draft: Draft<KraftCluster>, id: VoterId, epoch: number): void =>
-  change(draft, id, { role: "unattached", epoch, votedFor: null, leader: null })
+  changeVoter(draft, id, { role: "unattached", epoch, votedFor: null, leader: null })
 
 /** A controller learns who leads an epoch. Its vote in that epoch stays. */
-export function follow(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId, epoch: number): void {
+export function becomeFollower(draft: Draft<KraftCluster>, id: VoterId, leader: VoterId, epoch: number): void {
   const { epoch: before, votedFor = null } = draft.quorum[id] ?? {}
-  change(draft, id, { role: "follower", epoch, leader, votedFor: before === epoch ? votedFor : null })
+  changeVoter(draft, id, { role: "follower", epoch, leader, votedFor: before === epoch ? votedFor : null })
 }
 
 /** An elected leader begins its epoch with a record of its own (LeaderChange). */
-export function lead(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+export function becomeLeader(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const voter = draft.quorum[id] as Draft<Voter>
   const log = logOf(draft, id)
-  const last = lastOf(draft, id)
-  const versions = [...log, { ...last, offset: last.offset + 1, epoch: voter.epoch }] as Draft<Version>[]
-  change(draft, id, { role: "leader", leader: id })
+  const last = lastVersionOf(draft, id)
+  const versions = [...log, { ...last, offset: last.offset + 1, epoch: voter.epoch }] as Draft<VersionedMetadata>[]
+  changeVoter(draft, id, { role: "leader", leader: id })
   // A majority has moved on, so nobody will follow.
   if (voter.epoch < draft.controller.epoch) {
     voter.log = versions
@@ -48,11 +48,11 @@ export function lead(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): voi
   }
   takeOver(draft, id, versions)
   if (claimsWhenElected(kraft)) activate(kraft, draft)
-  advance(kraft, draft)
+  advanceHighWatermark(kraft, draft)
 }
 
 /** A leader of the newest epoch has its log in the `metadataLog` of the cluster. */
-export function takeOver(draft: Draft<KraftCluster>, id: VoterId, versions: Draft<Version>[]): void {
+export function takeOver(draft: Draft<KraftCluster>, id: VoterId, versions: Draft<VersionedMetadata>[]): void {
   const { controller, metadataLog, quorum } = draft
   if (controller.voter != null) retire(draft, controller.voter)
   const { epoch } = quorum[id] as Voter
@@ -71,7 +71,7 @@ export function activate({ kafka, rules }: Kraft, draft: Draft<KraftCluster>): v
 }
 
 /** The newest leader commits what a majority has, if a record of its own epoch is among it (LeaderState.maybeUpdateHighWatermark). */
-export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
+export function advanceHighWatermark(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const { voter: id, epoch } = draft.controller
   if (id == null) return
   const { metadataLog } = draft
@@ -94,7 +94,7 @@ export function advance(kraft: Kraft, draft: Draft<KraftCluster>): void {
   const { voters: committed = voters } = committedVersion(draft)
   // If the request for that removal has timed out, nobody notices the commit.
   const leadsOn = draft.controller.hasForgottenRemoval === true && !noticesLateRemoval(kraft)
-  if (!committed.includes(id) && !voters.includes(id) && !leadsOn) change(draft, id, { role: "resigned" })
+  if (!committed.includes(id) && !voters.includes(id) && !leadsOn) changeVoter(draft, id, { role: "resigned" })
 }
 
 /** Before 3.6 (KAFKA-15345), a leader became the active controller before its first record was committed. */

@@ -2,14 +2,14 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import { committedVersion, newestVersion } from "../metadata-log.ts"
-import type { KraftCluster, Version } from "../state.ts"
+import type { KraftCluster, VersionedMetadata } from "../state.ts"
 import { ownKey } from "./directories.ts"
-import { advance } from "./leadership.ts"
-import { type OneVoter, type Quorum, reach, type Voter, type VoterId, voterIn } from "./voters.ts"
+import { advanceHighWatermark } from "./leadership.ts"
+import { areConnected, type KraftQuorumState, type Voter, type VoterChoice, type VoterId, voterIn } from "./voters.ts"
 
 /** Controllers join and leave the voters, one at a time (KIP-853). */
 export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
-  const choices: readonly OneVoter[] = ids.map((voter) => ({ voter }))
+  const choices: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
 
   /** The voters that a change would leave. Undefined where the leader rejects it. */
   const changeTo = (
@@ -17,7 +17,7 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
     cites: readonly string[],
     after: (state: Visible<KraftCluster>, voter: VoterId, voters: readonly VoterId[]) => readonly VoterId[] | undefined,
   ): Action<KraftCluster> =>
-    action<KraftCluster, OneVoter>(name, {
+    action<KraftCluster, VoterChoice>(name, {
       kind: "workload",
       spends: "voterChanges",
       cites,
@@ -31,10 +31,15 @@ export function membershipActions(kraft: Kraft, ids: readonly VoterId[]): Action
         const { directory } = voterIn(draft, voter)
         const hasNewDisk = directory !== undefined && voters.includes(voter)
         const listed = hasNewDisk && { directories: { ...newest.directories, [voter]: directory } }
-        draft.metadataLog.versions.push({ ...newest, ...listed, offset, voters: [...voters] } as Draft<Version>)
-        if (answersNewVoterAtCommit(kraft) && voters.includes(voter))
+        draft.metadataLog.versions.push({
+          ...newest,
+          ...listed,
+          offset,
+          voters: [...voters],
+        } as Draft<VersionedMetadata>)
+        if (respondsToNewVoterAtCommit(kraft) && voters.includes(voter))
           Object.assign(draft.quorum[voter] as Draft<Voter>, { joining: offset })
-        advance(kraft, draft)
+        advanceHighWatermark(kraft, draft)
       },
     })
 
@@ -71,14 +76,14 @@ const canChange = (kraft: Kraft, state: Visible<KraftCluster>): boolean =>
   (overlapsChanges(kraft) || String(committedVersion(state).voters) === String(votersNow(state)))
 
 /** A controller can join once it has fetched what is committed. */
-function hasCaughtUp(state: Quorum, id: VoterId): boolean {
+function hasCaughtUp(state: KraftQuorumState, id: VoterId): boolean {
   const { voter } = state.controller
-  if (voter == null || !reach(state, voter, id)) return false
+  if (voter == null || !areConnected(state, voter, id)) return false
   return (voterIn(state, voter).ends[ownKey(state, id)] ?? -1) >= state.metadataLog.committed
 }
 
 /** Before 4.2 (KAFKA-19400), a new voter fetched nothing until its record was committed, which could need that fetch. */
-const answersNewVoterAtCommit = ({ rules }: Kraft): boolean => rules.addVoterAnswer === "atCommit"
+const respondsToNewVoterAtCommit = ({ rules }: Kraft): boolean => rules.addVoterAnswer === "atCommit"
 
 /** A mutant: after two changes, an old and a new majority need not have a controller in common. */
 const overlapsChanges = ({ rules }: Kraft): boolean => rules.voterChange === "atOnce"

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { goOn, threeReplicas } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import type { KraftCluster } from "../state.ts"
-import { lastOf } from "./voters.ts"
+import { lastVersionOf } from "./voters.ts"
 
 const model = threeReplicas(
   { controllerCrashes: 2, controllerDiskLosses: 1, voterChanges: 2, electionTimeouts: 1, sessionExpiries: 1 },
@@ -18,7 +18,7 @@ const without = (state: KraftCluster, id: number): KraftCluster =>
   goOn(model, run(model, state, ["CrashController", { voter: id }]))
 
 test("a controller with a new disk fetches the log, but neither stands nor votes", () => {
-  expect(lastOf(observing, voter)).toEqual(lastOf(observing, leader))
+  expect(lastVersionOf(observing, voter)).toEqual(lastVersionOf(observing, leader))
   expect(canRun(model, observing, "TimeOutEarly", { voter })).toBe(false)
   expect(without(observing, leader).controller.voter).toBeNull()
 })
@@ -26,7 +26,7 @@ test("a controller with a new disk fetches the log, but neither stands nor votes
 test("its fetches commit nothing, and do not keep the leader from resigning", () => {
   const appended = run(model, observing, ["CrashController", { voter: other }], ["ExpireSession", { broker: 1 }])
   const fetched = goOn(model, appended, ({ action }) => action !== "FetchMetadataLog")
-  expect(lastOf(fetched, voter).offset).toBe(fetched.metadataLog.committed + 1)
+  expect(lastVersionOf(fetched, voter).offset).toBe(fetched.metadataLog.committed + 1)
   expect(goOn(model, fetched).controller.voter).toBeNull()
 })
 

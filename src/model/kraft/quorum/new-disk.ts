@@ -2,11 +2,11 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Kraft } from "../kraft.ts"
-import type { KraftCluster, Version } from "../state.ts"
-import { freshVoter, lists, type OneVoter, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
+import type { KraftCluster, VersionedMetadata } from "../state.ts"
+import { listsVoter, newVoter, type Voter, type VoterChoice, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** The start of a log without any record. No leader has it, so the first fetch loads a snapshot. */
-const emptyLog = (voters: readonly VoterId[]): Version => ({
+const emptyLog = (voters: readonly VoterId[]): VersionedMetadata => ({
   offset: -1,
   epoch: 0,
   metadata: { brokers: {}, topics: {}, partitions: {} },
@@ -15,17 +15,17 @@ const emptyLog = (voters: readonly VoterId[]): Version => ({
 
 /** A controller loses its log, its epoch and its vote. Its new disk has another id, so it is no voter. */
 export const newDiskActions = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] => [
-  action<KraftCluster, OneVoter>("RestartControllerWithoutDisk", {
+  action<KraftCluster, VoterChoice>("RestartControllerWithoutDisk", {
     kind: "fault",
     spends: "controllerDiskLosses",
     cites: ["kraft.directory-ids"],
     choices: ids.map((voter) => ({ voter })),
-    guard: (state, { voter }) => !voterIn(state, voter).isUp && lists(state, voter, voter),
+    guard: (state, { voter }) => !voterIn(state, voter).isUp && listsVoter(state, voter, voter),
     effect(draft, { voter }) {
       const { directory = 0, staticVoters } = voterIn(draft, voter)
       const formatted: Voter = hasStaticVoters(kraft)
-        ? { ...freshVoter(emptyLog(votersOf(draft, voter))), ...(staticVoters && { staticVoters: [...staticVoters] }) }
-        : { ...freshVoter(emptyLog([])), directory: directory + 1 }
+        ? { ...newVoter(emptyLog(votersOf(draft, voter))), ...(staticVoters && { staticVoters: [...staticVoters] }) }
+        : { ...newVoter(emptyLog([])), directory: directory + 1 }
       draft.quorum[voter] = formatted as Draft<Voter>
     },
   }),

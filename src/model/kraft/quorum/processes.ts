@@ -3,7 +3,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { reachesVoter } from "./directories.ts"
-import { change, enterEpoch } from "./leadership.ts"
+import { changeVoter, enterEpoch } from "./leadership.ts"
 import {
   checksLastOtherVoter,
   flushesSnapshotLate,
@@ -12,20 +12,29 @@ import {
   leaderWithoutResigning,
   leadsWithoutMajority,
   resignsAsSoleVoter,
-  resumeOffice,
+  resumeLeadership,
   startsWithoutSnapshot,
   staysActive,
   withoutElectionState,
 } from "./processes.variants.ts"
 import { isCommitQuorum, isElectionQuorum } from "./quorums.ts"
-import { lists, type OneVoter, type Quorum, reach, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
+import {
+  areConnected,
+  type KraftQuorumState,
+  listsVoter,
+  type Voter,
+  type VoterChoice,
+  type VoterId,
+  voterIn,
+  votersOf,
+} from "./voters.ts"
 
 /** Controllers crash and restart, and leaders resign. */
 export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster>[] {
   const { rules } = kraft
-  const choices: readonly OneVoter[] = ids.map((voter) => ({ voter }))
+  const choices: readonly VoterChoice[] = ids.map((voter) => ({ voter }))
 
-  const crash = action<KraftCluster, OneVoter>("CrashController", {
+  const crash = action<KraftCluster, VoterChoice>("CrashController", {
     kind: "fault",
     spends: "controllerCrashes",
     cites: ["network.crash", "kraft.failover"],
@@ -37,34 +46,34 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
       // A leader writes its newest records to disk after it has sent them, and before it counts a follower that has them.
       if (rules.grain === "voters" && controller.voter === voter)
         crashing.onDisk = Math.min(crashing.onDisk ?? metadataLog.committed, metadataLog.committed)
-      change(draft, voter, { isUp: false, role: "unattached" })
+      changeVoter(draft, voter, { isUp: false, role: "unattached" })
     },
   })
 
-  const restart = action<KraftCluster, OneVoter>("RestartController", {
+  const restart = action<KraftCluster, VoterChoice>("RestartController", {
     kind: "healing",
     cites: ["kraft.quorum-restart", "kraft.restarted-controller"],
     choices,
-    guard: (state, { voter }) => canRestart(kraft, voterIn(state, voter)) && lists(state, voter, voter),
-    effect: (draft, { voter }) => comeBack(kraft, draft, voter),
+    guard: (state, { voter }) => canRestart(kraft, voterIn(state, voter)) && listsVoter(state, voter, voter),
+    effect: (draft, { voter }) => startFromDisk(kraft, draft, voter),
   })
 
   /** The power fails, and what the operating system had not written to disk is lost. */
-  const restartWithoutTail = action<KraftCluster, OneVoter>("RestartControllerWithoutTail", {
+  const restartWithoutTail = action<KraftCluster, VoterChoice>("RestartControllerWithoutTail", {
     kind: "fault",
     spends: "controllerTailLosses",
     cites: ["kraft.quorum-flush", "kraft.sole-voter"],
     choices,
-    guard: (state, { voter }) => canStart(kraft, voterIn(state, voter)) && lostIn(voterIn(state, voter)) > 0,
+    guard: (state, { voter }) => canStart(kraft, voterIn(state, voter)) && countUnflushed(voterIn(state, voter)) > 0,
     effect(draft, { voter }) {
       const lossy = draft.quorum[voter] as Draft<Voter>
-      lossy.log = lossy.log.slice(0, -lostIn(lossy as Voter))
-      comeBack(kraft, draft, voter)
+      lossy.log = lossy.log.slice(0, -countUnflushed(lossy as Voter))
+      startFromDisk(kraft, draft, voter)
     },
   })
 
   /** The power fails after a controller has written a snapshot and deleted the records before, and before the snapshot is on disk. */
-  const loseSnapshot = action<KraftCluster, OneVoter>("LoseSnapshot", {
+  const loseSnapshot = action<KraftCluster, VoterChoice>("LoseSnapshot", {
     kind: "fault",
     spends: "controllerTailLosses",
     cites: ["kraft.snapshot-at-log-start"],
@@ -77,16 +86,16 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
   })
 
   /** A leader that a majority does not fetch from resigns (LeaderState.timeUntilCheckQuorumExpires). */
-  const resign = action<KraftCluster, OneVoter>("ResignWithoutMajority", {
+  const resign = action<KraftCluster, VoterChoice>("ResignWithoutMajority", {
     kind: "protocol",
     cites: ["kraft.check-quorum", "kraft.last-other-voter"],
     choices,
-    guard: (state, { voter }) => !leadsWithoutMajority(kraft) && isLeftAlone(kraft, state, voter),
-    effect: (draft, { voter }) => change(draft, voter, { role: "resigned" }),
+    guard: (state, { voter }) => !leadsWithoutMajority(kraft) && hasLostQuorum(kraft, state, voter),
+    effect: (draft, { voter }) => changeVoter(draft, voter, { role: "resigned" }),
   })
 
   /** A leader that stops in a controlled shutdown tells its followers first (EndQuorumEpoch). */
-  const stop = action<KraftCluster, OneVoter>("StopLeading", {
+  const stop = action<KraftCluster, VoterChoice>("StopLeading", {
     kind: "fault",
     spends: "controllerStops",
     cites: ["kraft.resignation"],
@@ -94,14 +103,14 @@ export function controllerProcessActions(kraft: Kraft, ids: readonly VoterId[]):
     guard: (state, { voter }) => voterIn(state, voter).isUp && voterIn(state, voter).role === "leader",
     effect(draft, { voter }) {
       const follows = (id: VoterId) => id !== voter && draft.quorum[id]?.leader === voter
-      const told = ids.filter((id) => follows(id) && reach(draft, voter, id))
-      change(draft, voter, { role: "resigned", told })
+      const told = ids.filter((id) => follows(id) && areConnected(draft, voter, id))
+      changeVoter(draft, voter, { role: "resigned", told })
       if (grantsAfterResignation(kraft)) for (const id of told) (draft.quorum[id] as Draft<Voter>).hasFetched = false
     },
   })
 
   /** After an election timeout, a leader that has resigned goes to the next epoch. */
-  const leaveEpoch = action<KraftCluster, OneVoter>("LeaveEpoch", {
+  const leaveEpoch = action<KraftCluster, VoterChoice>("LeaveEpoch", {
     kind: "protocol",
     cites: ["kraft.quorum-restart"],
     choices,
@@ -122,22 +131,22 @@ export const canRestart = (kraft: Kraft, voter: Voter): boolean =>
   canStart(kraft, voter) && voter.lacksSnapshot !== true
 
 /** How many records at the end of a log are not on disk. */
-const lostIn = ({ log, onDisk }: Voter): number =>
+const countUnflushed = ({ log, onDisk }: Voter): number =>
   onDisk === null ? 0 : log.filter(({ offset }, index) => index > 0 && offset > onDisk).length
 
 /** Whether a controller has committed records, of which it can have a snapshot. */
-export const hasCommitted = ({ quorum, metadataLog }: Quorum, id: VoterId): boolean =>
+export const hasCommitted = ({ quorum, metadataLog }: KraftQuorumState, id: VoterId): boolean =>
   quorum[id]?.lacksSnapshot !== true &&
   (quorum[id]?.log ?? []).some(({ offset }) => offset > 0 && offset <= metadataLog.committed)
 
 /** A controller starts from its disk. */
-export function comeBack(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+export function startFromDisk(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const known = voterIn(draft, id)
   if (known.hasSkippedRecord) delete draft.quorum[id]?.hasSkippedRecord
   const before = forgetsElections(kraft) ? withoutElectionState(known) : known
   const { epoch, leader, votedFor } = before
-  change(draft, id, { isUp: true, onDisk: null, epoch, leader, votedFor, ...afterRestart(kraft, id, before) })
-  if (leader === id && staysActive(kraft, draft, id)) resumeOffice(kraft, draft, id)
+  changeVoter(draft, id, { isUp: true, onDisk: null, epoch, leader, votedFor, ...afterRestart(kraft, id, before) })
+  if (leader === id && staysActive(kraft, draft, id)) resumeLeadership(kraft, draft, id)
 }
 
 /**
@@ -150,7 +159,7 @@ function afterRestart(kraft: Kraft, id: VoterId, { epoch, votedFor, leader }: Vo
   return { role: leader === null ? "unattached" : "follower" }
 }
 
-function isLeftAlone(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+function hasLostQuorum(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { isUp, role, epoch } = voterIn(state, id)
   if (!isUp || role !== "leader") return false
   const voters = votersOf(state, id)

@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
 import { activate, takeOver } from "./leadership.ts"
-import { type Quorum, type Voter, type VoterId, voterIn } from "./voters.ts"
+import { type KraftQuorumState, type Voter, type VoterId, voterIn } from "./voters.ts"
 
 /** Before 3.7 (KAFKA-15489), a leader went on leading although no majority fetched from it. */
 export const leadsWithoutMajority = ({ rules }: Kraft): boolean => rules.checkQuorum === "off"
@@ -46,14 +46,14 @@ export function leaderWithoutResigning({ rules }: Kraft): Partial<Voter> | null 
  * Whether a restarted leader, which nobody has replaced, is the active controller again. It was if it went on leading, and
  * before 3.9 even if it had resigned (KAFKA-17333).
  */
-export function staysActive({ rules }: Kraft, state: Quorum, id: VoterId): boolean {
+export function staysActive({ rules }: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { role, epoch } = voterIn(state, id)
   if (state.controller.epoch !== epoch || state.controller.voter !== null) return false
   return rules.restartedController === "active" || role === "leader"
 }
 
 /** Such a leader takes over with the log that it has. */
-export function resumeOffice(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+export function resumeLeadership(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   takeOver(draft, id, [...(draft.quorum[id]?.log ?? [])])
   activate(kraft, draft)
 }

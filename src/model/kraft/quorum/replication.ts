@@ -2,16 +2,16 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import type { Kraft } from "../kraft.ts"
 import { newestVersion } from "../metadata-log.ts"
-import type { KraftCluster, Version } from "../state.ts"
+import type { KraftCluster, VersionedMetadata } from "../state.ts"
 import { ownKey } from "./directories.ts"
-import { advance } from "./leadership.ts"
+import { advanceHighWatermark } from "./leadership.ts"
 import { isCommitQuorum } from "./quorums.ts"
 import {
+  areConnected,
   isSameVersion,
-  lastOf,
+  type KraftQuorumState,
+  lastVersionOf,
   logOf,
-  type Quorum,
-  reach,
   type Voter,
   type VoterId,
   voterIn,
@@ -32,31 +32,32 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
     guard(state, { voter, upTo }) {
       const leader = leaderOf(state, voter)
       if (leader === undefined) return false
-      const missing = missingFrom(state, voter, leader)
+      const missing = findMissing(state, voter, leader)
       if (upTo === "next") return missing !== null && missing.length > 1
       const { ends } = voterIn(state, leader)
-      const isKnown = ends[ownKey(state, voter)] === lastOf(state, voter).offset && voterIn(state, voter).hasFetched
+      const isKnown =
+        ends[ownKey(state, voter)] === lastVersionOf(state, voter).offset && voterIn(state, voter).hasFetched
       return missing === null || missing.length > 0 || !isKnown
     },
     effect(draft, { voter, upTo }) {
       const leader = leaderOf(draft, voter)
       if (leader === undefined) return
       const follower = draft.quorum[voter] as Draft<Voter>
-      const missing = missingFrom(draft, voter, leader)
+      const missing = findMissing(draft, voter, leader)
       if (missing === null) {
-        follower.log = inCommon(draft, voter, leader) as Draft<Version>[]
+        follower.log = findCommonPrefix(draft, voter, leader) as Draft<VersionedMetadata>[]
         return
       }
       const { ends } = draft.quorum[leader] as Draft<Voter>
-      ends[ownKey(draft, voter)] = lastOf(draft, voter).offset
+      ends[ownKey(draft, voter)] = lastVersionOf(draft, voter).offset
       follower.hasFetched = true
       const isFlushed = !skipsFlush(kraft, draft, voter)
       const records = upTo === "next" ? missing.slice(0, 1) : missing
-      const { offset } = lastOf(draft, voter)
+      const { offset } = lastVersionOf(draft, voter)
       follower.onDisk = isFlushed ? null : (follower.onDisk ?? offset)
-      follower.log.push(...(records as Draft<Version>[]))
+      follower.log.push(...(records as Draft<VersionedMetadata>[]))
       follower.joining = null
-      if (draft.controller.voter === leader) advance(kraft, draft)
+      if (draft.controller.voter === leader) advanceHighWatermark(kraft, draft)
     },
   })
   /** A leader that is a quorum on its own needs nobody to commit its records. */
@@ -76,12 +77,12 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       // It writes its records to disk only after it has committed them.
       const isLate = kraft.rules.grain === "voters" && !flushesBeforeCommit(kraft)
       leader.onDisk = isLate ? metadataLog.committed : null
-      advance(kraft, draft)
+      advanceHighWatermark(kraft, draft)
     },
   })
 
   /** A leader responds to a fetch with records that it got later, after it had lost its leadership. */
-  const answerLate = action<KraftCluster, { readonly from: VoterId; readonly to: VoterId }>("AnswerFetchLate", {
+  const respondLate = action<KraftCluster, { readonly from: VoterId; readonly to: VoterId }>("AnswerFetchLate", {
     kind: "fault",
     spends: "lateAnswers",
     cites: ["kraft.later-records"],
@@ -91,45 +92,45 @@ export function replicationActions(kraft: Kraft, ids: readonly VoterId[]): Actio
       if (role !== "follower" || leader !== from) return false
       // A leader gives no records to a follower whose log differs from its own.
       if (!hasFetched) return false
-      return reach(state, from, to) && laterRecords(kraft, state, from, to).length > 0
+      return areConnected(state, from, to) && laterRecords(kraft, state, from, to).length > 0
     },
     effect(draft, { from, to }) {
       const records = laterRecords(kraft, draft, from, to)
-      draft.quorum[to]?.log.push(...(records as Draft<Version>[]))
+      draft.quorum[to]?.log.push(...(records as Draft<VersionedMetadata>[]))
     },
   })
 
-  return [fetchLog, commitAlone, answerLate]
+  return [fetchLog, commitAlone, respondLate]
 }
 
 /** The records that a follower takes from a late response. Its former leader has filled that from the log that it has now. */
-function laterRecords(kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): readonly Version[] {
+function laterRecords(kraft: Kraft, state: KraftQuorumState, from: VoterId, to: VoterId): readonly VersionedMetadata[] {
   const { epoch } = voterIn(state, to)
   if (voterIn(state, from).epoch <= epoch) return []
-  const { offset } = lastOf(state, to)
+  const { offset } = lastVersionOf(state, to)
   const later = logOf(state, from).filter((version) => version.offset > offset)
   return appendsLaterEpochs(kraft) ? later : later.filter((version) => (version.epoch ?? 0) <= epoch)
 }
 
 /** The leader from which a controller can fetch. */
-function leaderOf(state: Quorum, id: VoterId): VoterId | undefined {
+function leaderOf(state: KraftQuorumState, id: VoterId): VoterId | undefined {
   const { role, leader, epoch, joining } = voterIn(state, id)
-  if (role !== "follower" || leader === null || !reach(state, id, leader)) return undefined
+  if (role !== "follower" || leader === null || !areConnected(state, id, leader)) return undefined
   if (joining !== null && joining > state.metadataLog.committed) return undefined
   const other = voterIn(state, leader)
   return other.role === "leader" && other.epoch === epoch ? leader : undefined
 }
 
 /** What a follower's log lacks at its end. Null if the leader has another record there. */
-function missingFrom(state: Quorum, id: VoterId, leader: VoterId): readonly Version[] | null {
+function findMissing(state: KraftQuorumState, id: VoterId, leader: VoterId): readonly VersionedMetadata[] | null {
   const all = logOf(state, leader)
-  const last = lastOf(state, id)
+  const last = lastVersionOf(state, id)
   const at = all.findIndex((version) => isSameVersion(version, last))
   return at === -1 ? null : all.slice(at + 1)
 }
 
 /** A follower cuts its log where it differs. If nothing is left, it loads a snapshot (KafkaRaftClient.handleFetchResponse). */
-function inCommon(state: Quorum, id: VoterId, leader: VoterId): readonly Version[] {
+function findCommonPrefix(state: KraftQuorumState, id: VoterId, leader: VoterId): readonly VersionedMetadata[] {
   const mine = logOf(state, id)
   const all = logOf(state, leader)
   const at = mine.findLastIndex((version) => all.some((other) => isSameVersion(version, other)))
@@ -138,7 +139,7 @@ function inCommon(state: Quorum, id: VoterId, leader: VoterId): readonly Version
 }
 
 /** Before 3.9 (KAFKA-17332), a controller flushed its log only once it had read that it was a voter. */
-const skipsFlush = ({ rules }: Kraft, state: Quorum, id: VoterId): boolean =>
+const skipsFlush = ({ rules }: Kraft, state: KraftQuorumState, id: VoterId): boolean =>
   rules.grain === "voters" && rules.newcomerFlush === "knownVoters" && !votersOf(state, id).includes(id)
 
 /** A fix that no release has: the only voter commits a record once it is on disk. */

@@ -3,7 +3,7 @@ import { goOn, withVoters } from "../../../../test/drivers/kraft.ts"
 import { canRun, run } from "../../../../test/drivers/zookeeper.ts"
 import { kraftClusterConfig } from "../config.ts"
 import type { KraftCluster } from "../state.ts"
-import { lastOf, votersOf } from "./voters.ts"
+import { lastVersionOf, votersOf } from "./voters.ts"
 
 const budgets = { memberChanges: 3, controllerCrashes: 1, controllerDiskLosses: 1 }
 const model = withVoters(budgets, { grain: "voters", voterIdentity: "number", controllers: 1, spareControllers: 2 })
@@ -15,7 +15,7 @@ test("a spare controller starts only with a list that has it, and then fetches t
   expect(canRun(model, model.initial, "RestartController", { voter: 2 })).toBe(false)
   const grown = goOn(model, run(model, model.initial, restart(2, [1, 2])))
   expect(roles(grown)).toEqual(["leader", "follower", "down"])
-  expect(lastOf(grown, 2)).toEqual(lastOf(grown, 1))
+  expect(lastVersionOf(grown, 2)).toEqual(lastVersionOf(grown, 1))
 })
 
 test("two new controllers are a majority of their list, and elect a second leader", () => {

@@ -1,19 +1,19 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
-import { affords, type Budgets } from "../../budgets.ts"
-import { type MemberList, memberListsOf } from "../../member-lists.ts"
+import { type Budgets, hasBudget } from "../../budgets.ts"
+import { listMemberChoices, type MemberList } from "../../member-lists.ts"
 import type { KraftBehaviour } from "../behaviour.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { change } from "./leadership.ts"
+import { changeVoter } from "./leadership.ts"
 import { hasStaticVoters } from "./new-disk.ts"
-import { canRestart, comeBack } from "./processes.ts"
-import { stand } from "./vote.ts"
-import { type OneVoter, type Voter, type VoterId, voterIn, votersOf } from "./voters.ts"
+import { canRestart, startFromDisk } from "./processes.ts"
+import { startElection } from "./vote.ts"
+import { type Voter, type VoterChoice, type VoterId, voterIn, votersOf } from "./voters.ts"
 
 /** Whether the voters change by restarts with another controller.quorum.voters. Such a quorum refuses to add or remove one. */
 export const changesStaticVoters = (rules: KraftBehaviour, budgets: Budgets): boolean =>
-  hasStaticVoters({ rules }) && affords({ budgets }, "memberChanges")
+  hasStaticVoters({ rules }) && hasBudget({ budgets }, "memberChanges")
 
 /** A static quorum has no spare controllers that run. Each starts for the first time once an operator lists it. */
 export function withoutRunningSpares(state: KraftCluster): KraftCluster {
@@ -26,19 +26,19 @@ export function withoutRunningSpares(state: KraftCluster): KraftCluster {
 
 /** An operator gives a controller another list of voters, and restarts it (QuorumState.initialize). */
 export const restartWithVoters = (kraft: Kraft, ids: readonly VoterId[]): Action<KraftCluster> =>
-  action<KraftCluster, OneVoter & { readonly members: MemberList }>("RestartControllerWithMembers", {
+  action<KraftCluster, VoterChoice & { readonly members: MemberList }>("RestartControllerWithMembers", {
     kind: "fault",
     spends: "memberChanges",
     cites: ["kraft.static-voters"],
-    choices: memberListsOf(ids, kraft.rules.newMembers).map(([voter, members]) => ({ voter, members })),
+    choices: listMemberChoices(ids, kraft.rules.newMembers).map(([voter, members]) => ({ voter, members })),
     guard: (state, { voter, members }) =>
       String(votersOf(state, voter)) !== String(members) &&
       canRestart(kraft, { ...voterIn(state, voter), isUp: false }),
     effect(draft, { voter, members }) {
-      change(draft, voter, { isUp: false, role: "unattached", staticVoters: [...members] })
-      comeBack(kraft, draft, voter)
+      changeVoter(draft, voter, { isUp: false, role: "unattached", staticVoters: [...members] })
+      startFromDisk(kraft, draft, voter)
       const started = draft.quorum[voter] as Draft<Voter>
       if (started.role === "follower" && !members.some((id) => id === started.leader)) started.role = "unattached"
-      if (members.length === 1) stand(kraft, draft, voter, false)
+      if (members.length === 1) startElection(kraft, draft, voter, false)
     },
   })

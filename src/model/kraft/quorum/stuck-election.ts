@@ -1,22 +1,22 @@
 import type { KraftCluster } from "../state.ts"
-import { isAsGood, lastOf, majorityOf, reach, type VoterId, votersOf } from "./voters.ts"
+import { areConnected, isAsUpToDate, lastVersionOf, majorityOf, type VoterId, votersOf } from "./voters.ts"
 
 /** Why no running controller of a quorum at rest becomes its leader. */
-export function stuckElection(state: KraftCluster): readonly string[] {
+export function explainStuckElection(state: KraftCluster): readonly string[] {
   const running = Object.keys(state.quorum)
     .map(Number)
     .filter((id) => state.quorum[id]?.isUp)
   if (running.some((id) => state.quorum[id]?.role === "leader")) return []
-  return running.flatMap((id) => obstacles(state, id).map((text) => `Controller ${id} ${text}.`))
+  return running.flatMap((id) => findObstacles(state, id).map((text) => `Controller ${id} ${text}.`))
 }
 
-function obstacles(state: KraftCluster, id: VoterId): readonly string[] {
+function findObstacles(state: KraftCluster, id: VoterId): readonly string[] {
   const voters = votersOf(state, id)
   if (!voters.includes(id))
     return [`does not stand for election, because according to its own log the voters are ${voters}`]
   const needs = `needs ${majorityOf(voters)} of the voters ${voters}`
-  const reached = voters.filter((other) => other in state.quorum && reach(state, id, other))
+  const reached = voters.filter((other) => other in state.quorum && areConnected(state, id, other))
   if (reached.length < majorityOf(voters)) return [`${needs}, but reaches only ${reached}`]
-  const ahead = reached.filter((other) => !isAsGood(lastOf(state, id), lastOf(state, other)))
+  const ahead = reached.filter((other) => !isAsUpToDate(lastVersionOf(state, id), lastVersionOf(state, other)))
   return reached.length - ahead.length < majorityOf(voters) ? [`${needs}, but its log is behind that of ${ahead}`] : []
 }

@@ -8,10 +8,18 @@ import { hasListedDisk, reachesVoter } from "./directories.ts"
 import { isElectionQuorum } from "./quorums.ts"
 import { hasLost, wouldSupport } from "./vote.ts"
 import { skipsPreVote, standsAsObserver, standsUntilRemoved } from "./vote.variants.ts"
-import { isStanding, lists, type Quorum, reach, type VoterId, voterIn, votersOf } from "./voters.ts"
+import {
+  areConnected,
+  isCampaigning,
+  type KraftQuorumState,
+  listsVoter,
+  type VoterId,
+  voterIn,
+  votersOf,
+} from "./voters.ts"
 
 /** A controller can stand if its own log lists it as a voter, and it has not led this epoch. */
-export function canStand(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+export function canStand(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { isUp, role, votedFor } = voterIn(state, id)
   if (!isUp || role === "leader" || role === "resigned") return false
   if (standsAsObserver(kraft, { role, votedFor }) || standsUntilRemoved(kraft, state, id)) return true
@@ -22,37 +30,37 @@ export function canStand(kraft: Kraft, state: Quorum, id: VoterId): boolean {
  * Whether a voter has no leader, and it is time to stand. A follower notices that it cannot fetch. Anybody else waits for a
  * random time, so that one is the first: here it is one that can win.
  */
-export function isWithoutLeader(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+export function isWithoutLeader(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   if (!canStand(kraft, state, id) || !isFirst(kraft, state, id)) return false
   const voter = voterIn(state, id)
   // To ask for pre-votes does no harm. Without them, a voter that cannot win would only end the epoch of others.
-  if (voter.role === "follower" && !skipsPreVote(kraft)) return !isLed(state, id)
+  if (voter.role === "follower" && !skipsPreVote(kraft)) return !hasLeader(state, id)
   // A voter that stands does not wait for responses of voters that it cannot reach.
-  if (isLed(state, id) || isAsking(kraft, state, id)) return false
+  if (hasLeader(state, id) || isAsking(kraft, state, id)) return false
   const voters = votersOf(state, id)
   const others = voters.filter((other) => other !== id && reachesVoter(state, id, other))
-  const supporters = others.filter((other) => wouldSupport(kraft, state, other, id) && !isLed(state, other))
+  const supporters = others.filter((other) => wouldSupport(kraft, state, other, id) && !hasLeader(state, other))
   return (
     isElectionQuorum(kraft, id, voters, (other) => other === id || supporters.includes(other)) &&
-    !inReach(state, id).some((other) => isAsking(kraft, state, other))
+    !findReachable(state, id).some((other) => isAsking(kraft, state, other))
   )
 }
 
 /** Whether a voter need not wait for another one that was elected, or that has begun to ask for votes. */
-export function isFirst(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+export function isFirst(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { role: own, epoch, isEarly } = voterIn(state, id)
   if (own === "candidate" || isEarly) return true
-  return !inReach(state, id).some((other) => {
+  return !findReachable(state, id).some((other) => {
     const { role, epoch: known } = voterIn(state, other)
     return role === "leader" ? known >= epoch : role === "candidate" && isAsking(kraft, state, other)
   })
 }
 
 /** Whether a voter stands, and still needs the response of another one. */
-export const isUnasked = (kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): boolean => {
+export const awaitsVote = (kraft: Kraft, state: KraftQuorumState, from: VoterId, to: VoterId): boolean => {
   const { votes, refusals } = voterIn(state, from)
   return (
-    isStanding(voterIn(state, from)) &&
+    isCampaigning(voterIn(state, from)) &&
     voterIn(state, from).isUp &&
     voterIn(state, to).isUp &&
     !votes.includes(to) &&
@@ -64,19 +72,21 @@ export const isUnasked = (kraft: Kraft, state: Quorum, from: VoterId, to: VoterI
 }
 
 /** Whether a voter stands and can still ask somebody. */
-const isAsking = (kraft: Kraft, state: Quorum, id: VoterId): boolean =>
-  votersOf(state, id).some((other) => other !== id && isUnasked(kraft, state, id, other) && reach(state, id, other))
+const isAsking = (kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean =>
+  votersOf(state, id).some(
+    (other) => other !== id && awaitsVote(kraft, state, id, other) && areConnected(state, id, other),
+  )
 
 /** All other controllers that reach one and list it. A removed one can still stand, and can ask the same voters. */
-const inReach = (state: Quorum, id: VoterId): readonly VoterId[] =>
+const findReachable = (state: KraftQuorumState, id: VoterId): readonly VoterId[] =>
   Object.keys(state.quorum)
     .map(Number)
-    .filter((other) => other !== id && reach(state, id, other) && lists(state, other, id))
+    .filter((other) => other !== id && areConnected(state, id, other) && listsVoter(state, other, id))
 
 /** Whether a voter leads, or can fetch from its leader. */
-function isLed(state: Quorum, id: VoterId): boolean {
+function hasLeader(state: KraftQuorumState, id: VoterId): boolean {
   const { role, leader, epoch } = voterIn(state, id)
-  if (leader === null || !reach(state, id, leader)) return false
-  if (role !== "follower" && !lists(state, leader, id)) return false
+  if (leader === null || !areConnected(state, id, leader)) return false
+  if (role !== "follower" && !listsVoter(state, leader, id)) return false
   return voterIn(state, leader).role === "leader" && voterIn(state, leader).epoch === epoch
 }

@@ -4,15 +4,15 @@ import { connected } from "../../network/channels.ts"
 import type { KraftVoteInput } from "../../rule-inputs.ts"
 import type { Kraft } from "../kraft.ts"
 import type { KraftCluster } from "../state.ts"
-import { change, enterEpoch, follow, lead } from "./leadership.ts"
+import { becomeFollower, becomeLeader, changeVoter, enterEpoch } from "./leadership.ts"
 import { isElectionQuorum } from "./quorums.ts"
 import { skipsPreVote, votesForAnyEpoch, votesForAnyLog, votesTwice } from "./vote.variants.ts"
 import {
   controllerName,
-  isAsGood,
-  lastOf,
-  noAnswers,
-  type Quorum,
+  isAsUpToDate,
+  type KraftQuorumState,
+  lastVersionOf,
+  newRoleState,
   type Voter,
   type VoterId,
   voterIn,
@@ -29,18 +29,23 @@ import {
  */
 function decideVote(kraft: Kraft, input: KraftVoteInput): boolean {
   const { role, votedFor } = input
-  const isGood = votesForAnyLog(kraft) || hasGoodLog(input)
+  const isGood = votesForAnyLog(kraft) || hasUpToDateLog(input)
   if (input.isPreVote) return isGood && role !== "leader" && !input.hasFetchedFromLeader
   if (role !== "unattached" && role !== "prospective") return false
   return votedFor === null ? isGood && input.leader === null : votedFor === input.candidate
 }
 
-const hasGoodLog = (input: KraftVoteInput): boolean => isAsGood(input.candidateLastRecord, input.lastRecord)
+const hasUpToDateLog = (input: KraftVoteInput): boolean => isAsUpToDate(input.candidateLastRecord, input.lastRecord)
 
-function voteInput(state: Quorum, voter: VoterId, candidate: VoterId, isPreVote: boolean): KraftVoteInput {
+function buildVoteInput(
+  state: KraftQuorumState,
+  voter: VoterId,
+  candidate: VoterId,
+  isPreVote: boolean,
+): KraftVoteInput {
   const { epoch, role, votedFor, leader, hasFetched } = voterIn(state, voter)
-  const own = lastOf(state, voter)
-  const other = lastOf(state, candidate)
+  const own = lastVersionOf(state, voter)
+  const other = lastVersionOf(state, candidate)
   return {
     voter,
     candidate,
@@ -56,16 +61,16 @@ function voteInput(state: Quorum, voter: VoterId, candidate: VoterId, isPreVote:
   }
 }
 
-const grants = (kraft: Kraft, state: Quorum, to: VoterId, from: VoterId, isPreVote: boolean): boolean =>
-  applyRule(kraft.rules.replaced, "kraftVote", voteInput(state, to, from, isPreVote), (given) =>
+const grants = (kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterId, isPreVote: boolean): boolean =>
+  applyRule(kraft.rules.replaced, "kraftVote", buildVoteInput(state, to, from, isPreVote), (given) =>
     decideVote(kraft, given),
   )
 
 /** Whether a controller that has no leader would support a candidate in the next election. */
-export function wouldSupport(kraft: Kraft, state: Quorum, to: VoterId, from: VoterId): boolean {
+export function wouldSupport(kraft: Kraft, state: KraftQuorumState, to: VoterId, from: VoterId): boolean {
   const { replaced } = kraft.rules
-  if (!replaced?.kraftVote) return isAsGood(lastOf(state, from), lastOf(state, to))
-  const now = voteInput(state, to, from, true)
+  if (!replaced?.kraftVote) return isAsUpToDate(lastVersionOf(state, from), lastVersionOf(state, to))
+  const now = buildVoteInput(state, to, from, true)
   const epoch = Math.max(now.epoch, voterIn(state, from).epoch)
   const preVote: KraftVoteInput = {
     ...now,
@@ -75,8 +80,8 @@ export function wouldSupport(kraft: Kraft, state: Quorum, to: VoterId, from: Vot
     leader: null,
     hasFetchedFromLeader: false,
   }
-  if (!skipsPreVote(kraft) && !applyRule(replaced, "kraftVote", preVote, hasGoodLog)) return false
-  return applyRule(replaced, "kraftVote", { ...preVote, epoch: epoch + 1, isPreVote: false }, hasGoodLog)
+  if (!skipsPreVote(kraft) && !applyRule(replaced, "kraftVote", preVote, hasUpToDateLog)) return false
+  return applyRule(replaced, "kraftVote", { ...preVote, epoch: epoch + 1, isPreVote: false }, hasUpToDateLog)
 }
 
 /** A request for a vote or a pre-vote, and its response. The controller in the earlier epoch first moves to the later one. */
@@ -85,7 +90,7 @@ export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: Vot
   const isHeard = connected(draft.links, controllerName(from), controllerName(to))
   const { epoch: known, leader } = voterIn(draft, to)
   if (known > epoch && !votesForAnyEpoch(kraft)) {
-    if (isHeard && leader !== null && leader !== from) follow(draft, from, leader, known)
+    if (isHeard && leader !== null && leader !== from) becomeFollower(draft, from, leader, known)
     else if (isHeard) enterEpoch(draft, from, known)
     return
   }
@@ -97,44 +102,44 @@ export function exchangeVote(kraft: Kraft, draft: Draft<KraftCluster>, from: Vot
   const asking = draft.quorum[from] as Draft<Voter>
   if (isGranted) asking.votes.push(to)
   else asking.refusals.push(to)
-  count(kraft, draft, from)
+  countVotes(kraft, draft, from)
 }
 
 /** A voter asks for pre-votes first, and for votes in the next epoch after that (QuorumState.transitionToProspective). */
-export function stand(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
+export function startElection(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
   if (skipsPreVote(kraft)) {
     becomeCandidate(kraft, draft, id, isEarly)
     return
   }
   const { epoch, votedFor, leader } = voterIn(draft, id)
-  change(draft, id, { role: "prospective", epoch, votedFor, leader, isEarly, votes: [id] })
-  count(kraft, draft, id)
+  changeVoter(draft, id, { role: "prospective", epoch, votedFor, leader, isEarly, votes: [id] })
+  countVotes(kraft, draft, id)
 }
 
 function becomeCandidate(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId, isEarly: boolean): void {
   const epoch = voterIn(draft, id).epoch + 1
-  change(draft, id, { role: "candidate", epoch, votedFor: id, leader: null, isEarly, votes: [id] })
-  count(kraft, draft, id)
+  changeVoter(draft, id, { role: "candidate", epoch, votedFor: id, leader: null, isEarly, votes: [id] })
+  countVotes(kraft, draft, id)
 }
 
 /** Counts the responses so far. A voter that has lost waits until it is time to stand again. */
-function count(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
+function countVotes(kraft: Kraft, draft: Draft<KraftCluster>, id: VoterId): void {
   const { votes, role, isEarly } = voterIn(draft, id)
   const hasWon = isElectionQuorum(kraft, id, votersOf(draft, id), (voter) => votes.includes(voter))
   if (hasWon && role === "prospective") becomeCandidate(kraft, draft, id, isEarly)
-  else if (hasWon) lead(kraft, draft, id)
+  else if (hasWon) becomeLeader(kraft, draft, id)
   else if (role === "prospective" && hasLost(kraft, draft, id))
-    Object.assign(draft.quorum[id] as Draft<Voter>, { role: "unattached", ...noAnswers() })
+    Object.assign(draft.quorum[id] as Draft<Voter>, { role: "unattached", ...newRoleState() })
 }
 
 /** Whether so many have rejected that the others make no quorum. */
-export function hasLost(kraft: Kraft, state: Quorum, id: VoterId): boolean {
+export function hasLost(kraft: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   const { refusals } = voterIn(state, id)
   return !isElectionQuorum(kraft, id, votersOf(state, id), (voter) => !refusals.includes(voter))
 }
 
 /** Whether a request changes its receiver, which matters even if the response is lost. */
-export function changesByVote(kraft: Kraft, state: Quorum, from: VoterId, to: VoterId): boolean {
+export function changesByVote(kraft: Kraft, state: KraftQuorumState, from: VoterId, to: VoterId): boolean {
   const asking = voterIn(state, from)
   const asked = voterIn(state, to)
   if (asked.epoch !== asking.epoch) return asked.epoch < asking.epoch

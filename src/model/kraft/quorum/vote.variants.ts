@@ -1,7 +1,7 @@
 import type { Kraft } from "../kraft.ts"
 import { committedVersion } from "../metadata-log.ts"
 import { listedKey, ownKey } from "./directories.ts"
-import type { Quorum, Voter, VoterId } from "./voters.ts"
+import type { KraftQuorumState, Voter, VoterId } from "./voters.ts"
 
 /** A mutant: the first candidate that asks gets the vote, even if it lacks committed records. */
 export const votesForAnyLog = ({ rules }: Kraft): boolean => rules.votes === "forAnyLog"
@@ -23,7 +23,7 @@ export const standsAsObserver = ({ rules }: Kraft, { role, votedFor }: Pick<Vote
  * A fix that no release has: a removed voter can stand until its removal is committed. Until then the others may need it,
  * because only its log may have that record.
  */
-export function standsUntilRemoved({ rules }: Kraft, state: Quorum, id: VoterId): boolean {
+export function standsUntilRemoved({ rules }: Kraft, state: KraftQuorumState, id: VoterId): boolean {
   if (rules.removedVoter !== "stands") return false
   const committed = committedVersion(state)
   return committed.voters?.includes(id) === true && listedKey(committed, id) === ownKey(state, id)

@@ -1,5 +1,5 @@
 import { connected } from "../../network/channels.ts"
-import type { KraftCluster, Version } from "../state.ts"
+import type { KraftCluster, VersionedMetadata } from "../state.ts"
 
 export type VoterId = number
 
@@ -7,7 +7,7 @@ export type VoterId = number
 export type ReplicaKey = VoterId | `${VoterId}/${number}`
 
 /** The choice of an action that is about one controller. */
-export interface OneVoter {
+export interface VoterChoice {
   readonly voter: VoterId
 }
 
@@ -52,11 +52,11 @@ export interface Voter {
   /** Its controller.quorum.voters, if an operator has changed that or has yet to add it to the voters. */
   readonly staticVoters?: readonly VoterId[]
   /** Empty for the newest leader, whose log is the `metadataLog` of the cluster. */
-  readonly log: readonly Version[]
+  readonly log: readonly VersionedMetadata[]
 }
 
 /** The fields that are reset whenever a controller changes its role. */
-export const noAnswers = (): Pick<Voter, "hasFetched" | "isEarly" | "votes" | "refusals" | "ends" | "told"> => ({
+export const newRoleState = (): Pick<Voter, "hasFetched" | "isEarly" | "votes" | "refusals" | "ends" | "told"> => ({
   hasFetched: false,
   isEarly: false,
   votes: [],
@@ -66,58 +66,68 @@ export const noAnswers = (): Pick<Voter, "hasFetched" | "isEarly" | "votes" | "r
 })
 
 /** A controller that has just been started on a formatted disk. */
-export const freshVoter = (first: Version): Voter => ({
+export const newVoter = (first: VersionedMetadata): Voter => ({
   isUp: true,
   role: "unattached",
   epoch: 0,
   votedFor: null,
   leader: null,
-  ...noAnswers(),
+  ...newRoleState(),
   onDisk: null,
   joining: null,
   log: [first],
 })
 
 /** Whether a controller asks for votes, or who would vote for it. */
-export const isStanding = ({ role }: Pick<Voter, "role">): boolean => role === "prospective" || role === "candidate"
+export const isCampaigning = ({ role }: Pick<Voter, "role">): boolean => role === "prospective" || role === "candidate"
 
 /** The parts of a state that say what the quorum does. */
-export type Quorum = Pick<KraftCluster, "quorum" | "metadataLog" | "controller" | "links">
+export type KraftQuorumState = Pick<KraftCluster, "quorum" | "metadataLog" | "controller" | "links">
 
 export const controllerName = (id: VoterId): string => `controller${id}`
 
-export function voterIn({ quorum }: Pick<Quorum, "quorum">, id: VoterId): Voter {
+export function voterIn({ quorum }: Pick<KraftQuorumState, "quorum">, id: VoterId): Voter {
   return quorum[id] as Voter
 }
 
-export const logOf = ({ quorum, metadataLog, controller }: Omit<Quorum, "links">, id: VoterId): readonly Version[] =>
-  controller.voter === id ? metadataLog.versions : (quorum[id]?.log ?? [])
+export const logOf = (
+  { quorum, metadataLog, controller }: Omit<KraftQuorumState, "links">,
+  id: VoterId,
+): readonly VersionedMetadata[] => (controller.voter === id ? metadataLog.versions : (quorum[id]?.log ?? []))
 
 /** Every log begins with a version, so there always is a last one. */
-export const lastOf = (state: Omit<Quorum, "links">, id: VoterId): Version => logOf(state, id).at(-1) as Version
+export const lastVersionOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): VersionedMetadata =>
+  logOf(state, id).at(-1) as VersionedMetadata
 
 /** The voters are those of the last record, committed or not, unless a controller has a list of its own. */
-export const votersOf = (state: Omit<Quorum, "links">, id: VoterId): readonly VoterId[] =>
-  voterIn(state, id).staticVoters ?? lastOf(state, id).voters ?? Object.keys(state.quorum).map(Number)
+export const votersOf = (state: Omit<KraftQuorumState, "links">, id: VoterId): readonly VoterId[] =>
+  voterIn(state, id).staticVoters ?? lastVersionOf(state, id).voters ?? Object.keys(state.quorum).map(Number)
 
 /**
  * Whether a controller sends requests to another one. Only lists that an operator has changed can prevent that. A controller that
  * does not list itself refuses to start.
  */
-export const lists = (state: Omit<Quorum, "links">, id: VoterId, other: VoterId): boolean =>
+export const listsVoter = (state: Omit<KraftQuorumState, "links">, id: VoterId, other: VoterId): boolean =>
   (voterIn(state, id).staticVoters ?? voterIn(state, other).staticVoters) === undefined ||
   votersOf(state, id).includes(other)
 
 export const majorityOf = (voters: readonly VoterId[]): number => Math.floor(voters.length / 2) + 1
 
 /** Whether two controllers run and can exchange requests and responses. */
-export const reach = (state: Pick<Quorum, "quorum" | "links">, one: VoterId, other: VoterId): boolean =>
+export const areConnected = (
+  state: Pick<KraftQuorumState, "quorum" | "links">,
+  one: VoterId,
+  other: VoterId,
+): boolean =>
   voterIn(state, one).isUp &&
   voterIn(state, other).isUp &&
   (one === other || connected(state.links, controllerName(one), controllerName(other)))
 
-export const isSameVersion = (a: Version, b: Version): boolean => a.offset === b.offset && a.epoch === b.epoch
+export const isSameVersion = (a: VersionedMetadata, b: VersionedMetadata): boolean =>
+  a.offset === b.offset && a.epoch === b.epoch
 
 /** Raft's comparison of two logs by their last records: whether the first is at least as up to date as the second. */
-export const isAsGood = (one: Pick<Version, "epoch" | "offset">, other: Pick<Version, "epoch" | "offset">): boolean =>
-  one.epoch === other.epoch ? one.offset >= other.offset : (one.epoch ?? 0) > (other.epoch ?? 0)
+export const isAsUpToDate = (
+  one: Pick<VersionedMetadata, "epoch" | "offset">,
+  other: Pick<VersionedMetadata, "epoch" | "offset">,
+): boolean => (one.epoch === other.epoch ? one.offset >= other.offset : (one.epoch ?? 0) > (other.epoch ?? 0))

@@ -1,7 +1,7 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { logChange } from "../../broker/descriptions/log.ts"
+import { diffLogs } from "../../broker/descriptions/log.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { type Deeds, deedIn } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import { type PublishedReplica, type PublishedState, replicaIn } from "./state.ts"
 
 /** What a trace of a published specification shows: the log of each replica, and the stored leader and ISR. */
@@ -37,7 +37,7 @@ const advances = ["replica {leader}", "advances its high watermark", "minor"] as
 const follows = ["replica {replica}", "learns of epoch {leaderEpoch}", "minor"] as const
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: Deeds = {
+const quietSteps: ActionDescriptions = {
   ControllerElectLeader: ["the controller", "elects replica {replica}", "minor"],
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],
   BecomeLeader: ["the leader of epoch {leaderEpoch}", "learns of its election", "minor"],
@@ -71,7 +71,7 @@ function happenings(before: PublishedState, after: PublishedState, step: Step): 
     ...is.isr.filter((id) => !was.isr.includes(id)).map((id) => ({ who: `replica ${id}`, does: "joins the ISR" })),
     ...idsOf(after).flatMap((id) => replicaNews(replicaIn(before, id), replicaIn(after, id), id)),
     ...fetchIn(step),
-    ...deedIn(quietSteps, step),
+    ...describeAction(quietSteps, step),
   ]
 }
 
@@ -88,7 +88,7 @@ function fetchIn({ action, choice }: Step): readonly Happening[] {
 function replicaNews(was: PublishedReplica, is: PublishedReplica, id: BrokerId): readonly Happening[] {
   if (was === is) return []
   const leads = is.leader === id
-  const { cut, added } = logChange(was.log, is.log, ({ id: record }) => `r${record}`)
+  const { cut, added } = diffLogs(was.log, is.log, ({ id: record }) => `r${record}`)
   const does = [
     ...(is.leaderEpoch === was.leaderEpoch || is.leader === null
       ? []

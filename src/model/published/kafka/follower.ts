@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { cut, logEnd } from "../../broker/replica/log.ts"
+import { logEnd, truncateRecords } from "../../broker/replica/log.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { applyLeaderAndIsr } from "./leadership.ts"
 import { type Choices, type Pair, type PublishedState, replicaIn } from "./state.ts"
@@ -44,7 +44,7 @@ export function becomeFollower(
       const request = draft.requests[leaderEpoch]
       if (request?.leader == null) return
       const follower = replicaIn(draft, replica)
-      if (truncatesTo) cut(follower, truncatesTo(draft, { leader: request.leader, follower: replica }))
+      if (truncatesTo) truncateRecords(follower, truncatesTo(draft, { leader: request.leader, follower: replica }))
       applyLeaderAndIsr(follower, leaderEpoch, request)
     },
   })

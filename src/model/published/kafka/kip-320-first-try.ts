@@ -1,5 +1,5 @@
 import { type Action, action, type Model } from "../../../engine/model.ts"
-import { cut, logEnd } from "../../broker/replica/log.ts"
+import { logEnd, truncateRecords } from "../../broker/replica/log.ts"
 import type { PublishedConfig } from "./config.ts"
 import { becomeFollower, followerFetch } from "./follower.ts"
 import { leaderExpandIsr, leaderIncHighWatermark, leaderShrinkIsr } from "./leader.ts"
@@ -45,7 +45,7 @@ const followerTruncate = ({ pairs }: Choices): Action<PublishedState> =>
     choices: pairs,
     guard: (state, pair) =>
       presumesLeadership(state, pair.leader) && isFollowing(state, pair) && hasDiverged(state, pair),
-    effect: (draft, pair) => cut(replicaIn(draft, pair.follower), toEndOfAgreement(draft, pair)),
+    effect: (draft, pair) => truncateRecords(replicaIn(draft, pair.follower), toEndOfAgreement(draft, pair)),
   })
 
 function hasDiverged(state: PublishedState, pair: Pair): boolean {

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { type Deeds, deedIn } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import type { OfTwo } from "./choices.ts"
 import { isOffline } from "./replica.ts"
 import { type Broker, type BrokerId, type Brokers, brokerIn, type Kip966State, type Partition } from "./state.ts"
@@ -46,7 +46,7 @@ function brokerText(broker: Broker): string {
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: Deeds = {
+const quietSteps: ActionDescriptions = {
   BrokerStart: ["broker {broker}", "starts", "minor"],
   SendAlterPartitionRequest: ["broker {broker}", "requests an ISR change", "minor"],
   SendFetchRequest: ["broker {broker}", "sends a fetch", "minor"],
@@ -64,7 +64,7 @@ function happenings(before: Kip966State, after: Kip966State, step: Step): readon
       brokerNews(brokerIn(before, id), brokerIn(after, id)).map((does) => ({ who: nameOf(id), does })),
     ),
     ...receiptOf(step),
-    ...deedIn(quietSteps, step),
+    ...describeAction(quietSteps, step),
   ]
 }
 

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { type Deeds, deedIn } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import type { Receipt } from "./define-actions.ts"
 import { type KraftServer, type KraftState, type ServerId, serverIn } from "./state.ts"
 
@@ -36,7 +36,7 @@ function serverText(server: KraftServer): string {
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: Deeds = {
+const quietSteps: ActionDescriptions = {
   RequestVote: ["server {server}", "requests votes", "minor"],
   BecomeLeader: ["server {server}", "counts its votes", "minor"],
   ClientRequest: ["server {server}", "receives the value {value}", "minor"],
@@ -50,7 +50,7 @@ function happenings(before: KraftState, after: KraftState, { action, choice }: S
     ...(action === "Restart" ? [{ who, does: "restarts" }] : []),
     ...serverNews(serverIn(before, server), serverIn(after, server)).map((does) => ({ who, does })),
     ...(nth === undefined ? [] : [receipt(action, who, `server ${from}`)]),
-    ...deedIn(quietSteps, { action, choice }),
+    ...describeAction(quietSteps, { action, choice }),
   ]
 }
 

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { type Deeds, deedIn } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import { type Broker, brokerIn, type Client, clientIn, type Ends, idsOf, type Txn, type TxnState } from "./state.ts"
 
 /** What a trace shows: the producer id of each client, and the role of each broker with its view of the transaction. */
@@ -30,7 +30,7 @@ function brokerText({ leader, epoch, txn, transition }: Broker, id: number): str
   return txn === null || txn.epoch < 0 ? `leads e${epoch}` : `leads e${epoch} ${txnText(txn)}`
 }
 
-const deeds: Deeds = {
+const deeds: ActionDescriptions = {
   SendInitPidRequest: ["client {client}", "requests a producer id"],
   SendAddPartitionsToTxnRequest: ["client {client}", "requests to add the partition"],
   ElectLeader: ["broker {broker}", "becomes the coordinator"],
@@ -45,7 +45,7 @@ function happenings(before: TxnState, after: TxnState, step: Step): readonly Hap
   const to = `broker ${broker}`
   const changeIn = (state: TxnState): string => brokerIn(state, broker).transition?.state ?? "a change"
   if (step.action === "CommitTxnLogAppend") return [{ who: to, does: `commits ${changeIn(before)}` }]
-  if (api === undefined) return deedIn(deeds, step)
+  if (api === undefined) return describeAction(deeds, step)
   if (kind === "Response") {
     const does = `receives ${before.messages[client]?.code ?? "a response"} from ${to}`
     return [{ who: from, does, arrow: { from: to, to: from, says: `${api} response` } }]

@@ -1,6 +1,6 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
-import { received } from "../../network/descriptions.ts"
-import { type Deeds, deedIn } from "../../story-parts.ts"
+import { describeReceipt } from "../../network/descriptions.ts"
+import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import { zxidText } from "../../zookeeper/descriptions/words.ts"
 import type { ActorAndOther } from "./define-actions.ts"
 import { type ServerId, serverIn, type ZabServer, type ZabState } from "./state.ts"
@@ -29,7 +29,7 @@ function serverText({ state, currentEpoch, history, lastCommitted }: ZabServer):
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: Deeds = {
+const quietSteps: ActionDescriptions = {
   UpdateLeader: ["server {server}", "is named as the leader", "minor"],
   FollowLeader: ["server {server}", "learns who leads", "minor"],
   ConnectAndFollowerSendCEPOCH: ["server {server}", "is connected with server {other}", "minor"],
@@ -46,7 +46,7 @@ function happenings(before: ZabState, after: ZabState, step: Step): readonly Hap
       serverNews(serverIn(before, id), serverIn(after, id)).map((does) => ({ who: `server ${id}`, does })),
     ),
     ...deliveryOf(step),
-    ...deedIn(quietSteps, step),
+    ...describeAction(quietSteps, step),
   ]
 }
 
@@ -60,7 +60,7 @@ function deedOf({ action, choice }: Step): Happening | undefined {
 function deliveryOf({ action, choice }: Step): readonly Happening[] {
   const type = /^(?:Leader|Follower)Process([A-Z]+)$/.exec(action)?.[1]
   const { server, other } = choice as ActorAndOther
-  return type === undefined ? [] : [received(`server ${server}`, type, `server ${other}`)]
+  return type === undefined ? [] : [describeReceipt(`server ${server}`, type, `server ${other}`)]
 }
 
 function serverNews(was: ZabServer, is: ZabServer): readonly string[] {

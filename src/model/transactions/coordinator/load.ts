@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
-import { firstKept } from "../../broker/replica/sparse-log.ts"
+import { findFirstKept } from "../../broker/replica/sparse-log.ts"
 import { type Entries, type TransactionalId, type TransactionState, transactionLog } from "../entries.ts"
 import type { Coordinator, Transactional } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
@@ -13,7 +13,7 @@ export function storedStates(
   entries: Entries,
 ): ReadonlyMap<TransactionalId, { state: TransactionState; offset: number }> {
   const states = new Map<TransactionalId, { state: TransactionState; offset: number }>()
-  for (let offset = firstKept(entries); offset < entries.length; offset += 1) {
+  for (let offset = findFirstKept(entries); offset < entries.length; offset += 1) {
     const content = entries[offset]?.content
     if (content?.kind !== "state") continue
     if (content.state === null) states.delete(content.id)

@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import { storedStates } from "../coordinator/load.ts"
 import { type TransactionState, transactionLog } from "../entries.ts"
 import type { Request } from "../requests.ts"
@@ -89,6 +89,6 @@ function markersSent({ transactions, before, after, broker }: Scene): readonly s
   })
   return (["commit", "abort"] as const).flatMap((result) => {
     const to = sent.filter(({ marker }) => marker.result === result).map(({ partition }) => partition)
-    return to.length === 0 ? [] : [`sends the ${result} marker to ${listed(to)}`]
+    return to.length === 0 ? [] : [`sends the ${result} marker to ${joinWithAnd(to)}`]
   })
 }

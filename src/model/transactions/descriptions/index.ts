@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { type Deeds, deedIn, type StoryPart } from "../../story-parts.ts"
+import { type ActionDescriptions, describeAction, type TimelinePart } from "../../story-parts.ts"
 import { offsetsLog } from "../entries.ts"
 import { groupDeeds, groupNews } from "../group/descriptions.ts"
 import type { Transactional } from "../state.ts"
@@ -20,7 +20,7 @@ const producer = "producer {producer}"
  * Descriptions of the actions of transactions. `{coordinator}` and `{leader}` are the broker of the choice in that role, and `{sender}` and
  * `{request}` describe its call. The other parts of the timeline tell what a step has changed, so most of these words are minor.
  */
-const deeds: Deeds = {
+const deeds: ActionDescriptions = {
   StartProducer: [producer, "starts"],
   BeginTransaction: [producer, "begins a transaction", "minor"],
   CrashProducer: [producer, "crashes"],
@@ -56,7 +56,7 @@ const deeds: Deeds = {
 }
 
 /** What a trace shows of transactions, whatever keeps their logs. */
-export const transactionStory = (transactions: Transactions): StoryPart<Transactional> => ({
+export const transactionStory = (transactions: Transactions): TimelinePart<Transactional> => ({
   summary: (state) => summaryOf(transactions, state),
   happenings(before, after, step) {
     const scene = sceneOf(transactions, before, after, step)
@@ -89,7 +89,7 @@ function deedOf(scene: Scene): readonly Happening[] {
     request: request ? `${requestName(request)} request` : "request",
   }
   const arrow = arrowOf(scene)
-  return deedIn(deeds, { action, choice: { ...choice, ...roles } }).map((deed) => ({
+  return describeAction(deeds, { action, choice: { ...choice, ...roles } }).map((deed) => ({
     ...deed,
     ...(arrow && { arrow }),
   }))

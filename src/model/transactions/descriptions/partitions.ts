@@ -1,6 +1,6 @@
 import type { Happening } from "../../../engine/index.ts"
 import { producerState } from "../../broker/decisions/producer-state.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Marker } from "../entries.ts"
 import { writesIn } from "../partition/stable-offset.ts"
 import type { Produce, WriteTxnMarkers } from "../requests.ts"
@@ -54,7 +54,7 @@ const effectOf = ({ result }: Marker, ended: readonly number[]): string =>
 
 /** `t1 and t2` */
 const transactionsText = (numbers: readonly number[]): string =>
-  listed([...new Set(numbers)].map((number) => `t${number}`))
+  joinWithAnd([...new Set(numbers)].map((number) => `t${number}`))
 
 /** What a consumer has read in a step. */
 export const readNews = ({ transactions, before, after, action }: Scene): readonly Happening[] =>

@@ -1,5 +1,5 @@
 import type { Where } from "../../../engine/index.ts"
-import { filled, listed } from "../../story-parts.ts"
+import { fillTemplate, joinWithAnd } from "../../story-parts.ts"
 import { groupPlaces } from "../group/descriptions.ts"
 
 /** Sentences for `where`, by the name of the property and its `what`, or by the name alone. */
@@ -47,6 +47,9 @@ export function placeOf(where: Where, property: string): string | undefined {
   const template = places[`${property}: ${where.what}`] ?? places[property]
   return (
     template &&
-    filled(template, { ...where, ...(Array.isArray(where.producers) && { producers: listed(where.producers) }) })
+    fillTemplate(template, {
+      ...where,
+      ...(Array.isArray(where.producers) && { producers: joinWithAnd(where.producers) }),
+    })
   )
 }

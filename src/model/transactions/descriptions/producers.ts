@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { listed, those } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import type { ProducerNumber } from "../requests.ts"
 import { identityText, isSame } from "./names.ts"
 import { getsError, type Scene } from "./scene.ts"
@@ -19,7 +19,7 @@ function answers(scene: Scene, producer: ProducerNumber): readonly string[] {
   const error = after.history.producerErrors[producer]
   const hasFailed = after.producers[producer]?.status === "failed"
   return [
-    ...those([getsError(scene, producer), hasFailed ? `fails${error ? ` with ${error}` : ""}` : `gets ${error}`]),
+    ...selectWhere([getsError(scene, producer), hasFailed ? `fails${error ? ` with ${error}` : ""}` : `gets ${error}`]),
     ...now.slice(old.length).map((identity) => {
       const other = scene.transactions.producers.find(
         (one) => one !== producer && after.history.identities[one]?.some((its) => isSame(its, identity)),
@@ -35,10 +35,10 @@ const calls = ({ before, after }: Scene, producer: ProducerNumber): readonly str
     const records = now.writes.filter(({ payload }) => payload.kind === "record")
     return now.producer !== producer
       ? []
-      : those(
+      : selectWhere(
           [
             !old,
-            `begins t${number} with ${records.length > 1 ? "records" : "a record"} for ${listed(records.map(({ partition }) => partition))}`,
+            `begins t${number} with ${records.length > 1 ? "records" : "a record"} for ${joinWithAnd(records.map(({ partition }) => partition))}`,
           ],
           [now.called && now.called !== old?.called, `asks to ${now.called} t${number}`],
           [
@@ -51,7 +51,7 @@ const calls = ({ before, after }: Scene, producer: ProducerNumber): readonly str
 function raises({ before, after }: Scene, producer: ProducerNumber): readonly string[] {
   const old = before.producers[producer]
   const now = after.producers[producer]
-  return those([
+  return selectWhere([
     now?.status === "initialising" && old?.status !== now.status && now.identity,
     "requests its next epoch",
   ])

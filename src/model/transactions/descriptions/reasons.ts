@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import type { PartitionName } from "../../broker/state.ts"
-import { listed, those } from "../../story-parts.ts"
+import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import { preparedResult } from "../coordinator/decision.ts"
 import { storedStates } from "../coordinator/load.ts"
 import { type Marker, type TransactionState, transactionLog } from "../entries.ts"
@@ -85,14 +85,14 @@ function lostDecision({ transactions, state, writes, states }: Evidence): readon
   const lacks = partitions(result !== "commit")
   const last = states.findLast((one) => one.producerId === found.written.producerId && one.partitions.length > 0)
   const isReversed = last !== undefined && (preparedResult(last) ?? result) !== result
-  return those(
+  return selectWhere(
     [
       transactions.rules.load === "toLogEnd",
       "A new coordinator acts on the last record of its log, even if that is not committed: some replicas may lack it.",
     ],
     [
       true,
-      `The ${result} marker of ${name} has reached ${listed(partitions(true))}, but the next coordinator lacked that decision.`,
+      `The ${result} marker of ${name} has reached ${joinWithAnd(partitions(true))}, but the next coordinator lacked that decision.`,
     ],
     [
       isReversed,
@@ -100,7 +100,7 @@ function lostDecision({ transactions, state, writes, states }: Evidence): readon
     ],
     [
       isReversed && gets.length > 0 && lacks.length > 0,
-      `So a read_committed consumer gets the part of ${name} in ${listed(gets)}, but not the part in ${listed(lacks)}.`,
+      `So a read_committed consumer gets the part of ${name} in ${joinWithAnd(gets)}, but not the part in ${joinWithAnd(lacks)}.`,
     ],
   )
 }
@@ -163,7 +163,7 @@ function unlisted({ transactions, state, writes, states }: Evidence): readonly s
   const isLate =
     contentsOf(newestLog(transactions, state, partition)).some((one) => one.kind === "marker") &&
     hasSpent(transactions, state, "failedSends", "lateRequests")
-  return those(
+  return selectWhere(
     [
       !wasAdded && isVerified,
       `A coordinator confirmed that ${partition} is in the transaction, but a later one lacks the record that added it.`,
@@ -189,7 +189,7 @@ function sharedEpoch({ transactions, state }: Evidence): readonly string[] {
     given.some((other) => other.producer !== one.producer && isSame(one.identity, other.identity)),
   )
   const returned = both.find(({ producer, isFirst }) => !isFirst && protocolOf(transactions, producer) === "KIP-890")
-  return those(
+  return selectWhere(
     [
       returned && transactions.rules.endTxnRetry === "anyRaise",
       `The coordinator treats an EndTxn with the previous epoch as a retry, and returns the current epoch. It does so even if a successor has bumped the epoch to fence producer ${returned?.producer}.`,
@@ -208,7 +208,7 @@ function fencedRequest({ transactions, state }: Evidence): readonly string[] {
   const records = newestLog(transactions, state, transactionLog)?.entries ?? []
   const before = records[found.offset - 1]?.content
   const producer = `producer ${found.producer}`
-  return those(
+  return selectWhere(
     [
       found.status === "PrepareAbort" && transactions.rules.ownRaise !== "checked",
       `While a transaction is open, the coordinator does not check the epoch of InitProducerId. So ${producer}, which is fenced, has aborted the transaction of its successor, and has fenced the successor in turn.`,

@@ -1,5 +1,5 @@
 import type { Where } from "../../../engine/index.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import type { Transactional } from "../state.ts"
 import type { Transactions } from "../transactions.ts"
 
@@ -23,7 +23,7 @@ export function rulesAtFault(
   const isRead = ["one-outcome", "only-committed-is-visible", "stable-reads"].includes(property)
   const isLost = property === "commits-survive" || property === "one-outcome"
   const hasOldAnswer = rules.oldMarkerAnswer !== "ignored" && spent("lateMarkers")
-  return those(
+  return selectWhere(
     [
       isRead && rules.isolationLevel === "read_uncommitted",
       "With read_uncommitted, a consumer gets every record below the high watermark, whatever becomes of its transaction.",

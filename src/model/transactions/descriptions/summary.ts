@@ -1,5 +1,5 @@
 import type { Summary } from "../../../engine/index.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { producerEpochMax } from "../config.ts"
 import { transactionLog } from "../entries.ts"
 import { groupSummary } from "../group/descriptions.ts"
@@ -11,7 +11,7 @@ import { contentsOf, entryText, newestLog, partitionLane, shortIdentity } from "
 const hasFewEpochs = ({ rules }: Transactions): boolean => rules.maxEpoch < producerEpochMax
 
 export const legendOf = (transactions: Transactions): string =>
-  those(
+  selectWhere(
     [true, "t1: a record of transaction 1. C, A: commit and abort markers. e1: producer epoch 1."],
     [transactions.budgets.idExpiries || hasFewEpochs(transactions), "p3: the new producer id 3."],
     [transactions.members.length > 0, "@1: the group's offset 1. g2: its generation 2. at 1: the next input is 1."],

@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { type Deeds, those } from "../../story-parts.ts"
+import { type ActionDescriptions, selectWhere } from "../../story-parts.ts"
 import { entryName, leaderName } from "../descriptions/names.ts"
 import { appendedTo, type Scene } from "../descriptions/scene.ts"
 import { offsetsLog } from "../entries.ts"
@@ -11,7 +11,7 @@ import { committedOffset } from "./offsets-log.ts"
 const consumer = "consumer {member}"
 
 /** Descriptions of the actions of the group. `groupNews` tells what the minor ones have changed. */
-export const groupDeeds: Deeds = {
+export const groupDeeds: ActionDescriptions = {
   MoveInputPartition: ["{group}", "assigns the input partition to consumer {member}"],
   ReplaceOwner: ["{group}", "finds that the owner has left, and assigns the input partition to consumer {member}"],
   LearnAssignment: [consumer, "learns of the rebalance", "minor"],
@@ -70,7 +70,7 @@ function ownDeeds({ transactions, before, after, action, broker }: Scene, member
   const now = after.members[member]
   const stored = committedOffset(transactions.logs.leader(before, broker, offsetsLog)?.entries ?? [])
   const from = broker === 0 ? "" : ` from broker ${broker}`
-  return those(
+  return selectWhere(
     [action === "LearnAssignment" && now?.isOwner, `gets the input partition in generation ${now?.generation}`],
     [
       action === "FetchOffset",
@@ -95,7 +95,7 @@ function answers({ before, after, action, call, name }: Scene, member: number): 
   const isAnswered =
     request?.kind === "OffsetCommit" && request.producer === member && !isLateCall(name) && !after.calls[name]
   const hasSucceeded = action === "AcknowledgeAppend" || action === "AnswerAsFollower"
-  return those(
+  return selectWhere(
     [isAnswered, `learns that its commit has ${hasSucceeded ? "succeeded" : "failed"}`],
     [old?.isOwner && !now?.isOwner, "learns that it has lost the input partition"],
     [now?.isOwner && old?.input !== null && old?.position !== null && now.position === null, "rewinds"],
@@ -107,7 +107,7 @@ export function groupReasons({ rules, logs }: Transactions, state: Transactional
   const isRepeated = property === "processed-once"
   const isSkipped = property === "groups-skip-nothing" || property === "every-input-is-processed"
   const coordinators = logs.brokers.filter((broker) => logs.leader(state, broker, offsetsLog) !== null)
-  return those(
+  return selectWhere(
     [
       (isRepeated || property === "removed-members-commit-nothing") && rules.txnOffsetCommit === "anonymous",
       "TxnOffsetCommit names no member. So nothing fences a former owner that has a transactional id of its own.",

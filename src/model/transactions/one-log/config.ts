@@ -1,25 +1,25 @@
 import * as z from "zod"
 import { brokersAndClients } from "../../broker/config.ts"
-import { count } from "../../broker/topics-config.ts"
-import { most } from "../../budgets.ts"
+import { countSchema } from "../../broker/topics-config.ts"
+import { budgetSchema } from "../../budgets.ts"
 import { transactionBudgets, transactionsSection } from "../config.ts"
 
 const budgets = z.strictObject({
   ...(Object.fromEntries(
-    Object.entries(transactionBudgets).map(([name, [standard, about]]) => [name, most(standard, about)]),
-  ) as Record<keyof typeof transactionBudgets, ReturnType<typeof most>>),
-  coordinatorChanges: most(
+    Object.entries(transactionBudgets).map(([name, [standard, about]]) => [name, budgetSchema(standard, about)]),
+  ) as Record<keyof typeof transactionBudgets, ReturnType<typeof budgetSchema>>),
+  coordinatorChanges: budgetSchema(
     1,
     "Another broker becomes the transaction coordinator. It may lack records that were not committed.",
   ),
-  leaderChanges: most(0, "Another broker leads a partition. It may lack records that were not committed."),
+  leaderChanges: budgetSchema(0, "Another broker leads a partition. It may lack records that were not committed."),
 })
 
 /** Configuration of the model `transactions`. */
 export const oneLogConfig = z.strictObject({
   kafka: z
     .strictObject({
-      partitions: count(1, 3, 2, "The number of partitions of the topic `orders`, which transactions write to"),
+      partitions: countSchema(1, 3, 2, "The number of partitions of the topic `orders`, which transactions write to"),
       profile: brokersAndClients.shape.profile,
     })
     .prefault({})

@@ -1,5 +1,5 @@
 import type { Happening, Step, Story } from "../../../engine/index.ts"
-import { combined, listed, those } from "../../story-parts.ts"
+import { combineTimelines, joinWithAnd, selectWhere } from "../../story-parts.ts"
 import { transactionStory } from "../descriptions/index.ts"
 import { contentsOf, entryName, leaderName } from "../descriptions/names.ts"
 import { transactionLog } from "../entries.ts"
@@ -8,7 +8,7 @@ import type { OneLogCluster } from "./logs.ts"
 
 /** What a trace of the model `transactions` shows. */
 export const oneLogStory = (transactions: Transactions): Story<OneLogCluster> =>
-  combined<OneLogCluster>({ happenings: logNews }, transactionStory(transactions))
+  combineTimelines<OneLogCluster>({ happenings: logNews }, transactionStory(transactions))
 
 /** An entry is "replicated" here, because "committed" also says how a transaction ends. */
 function logNews(before: OneLogCluster, after: OneLogCluster, { action, choice }: Step): readonly Happening[] {
@@ -22,9 +22,9 @@ function logNews(before: OneLogCluster, after: OneLogCluster, { action, choice }
   if (action !== "ChangeCoordinator" && action !== "ChangeLeader") return []
   const lost = contentsOf(old, now?.entries.length).map(entryName)
   const kept = above.slice(0, above.length - lost.length)
-  const log = those(
-    [kept.length > 0, `has replicated ${listed(kept)}`],
-    [lost.length > 0, `lacks ${listed(lost)}`],
+  const log = selectWhere(
+    [kept.length > 0, `has replicated ${joinWithAnd(kept)}`],
+    [lost.length > 0, `lacks ${joinWithAnd(lost)}`],
   ).join(", but ")
   const does =
     who === partition ? `gets a new leader${log && ` that ${log}`}` : `fails over${log && ` to a broker that ${log}`}`

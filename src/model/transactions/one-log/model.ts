@@ -1,7 +1,7 @@
 import type { Model } from "../../../engine/model.ts"
 import { partitionName } from "../../broker/names.ts"
 import { withDeliveries } from "../../network/prompt.ts"
-import { promptFrom } from "../../network/prompt-groups.ts"
+import { selectPromptActions } from "../../network/prompt-groups.ts"
 import { inFixedOrder } from "../../schedule.ts"
 import { upTo } from "../../up-to.ts"
 import { transactionLog } from "../entries.ts"
@@ -53,5 +53,5 @@ export function oneLogCluster(config: OneLogConfig): Model<OneLogCluster> {
     symmetry: { none: "producers start in their order, and a transaction's partitions are sorted by name" },
   }
   const groups = config.prompt.map((group) => ({ from: null, actions: promptInOneLog[group] }))
-  return withDeliveries(model, promptFrom(groups, model))
+  return withDeliveries(model, selectPromptActions(groups, model))
 }

@@ -1,5 +1,5 @@
 import type { ProducerState } from "../../broker/decisions/producer-state.ts"
-import { duplicateIn, nextSequence } from "../../broker/decisions/producer-state.ts"
+import { findDuplicateBatch, nextSequence } from "../../broker/decisions/producer-state.ts"
 import type { Rules } from "../config.ts"
 import type { Marker } from "../entries.ts"
 import type { Answer, Produce, TransactionError } from "../requests.ts"
@@ -36,7 +36,7 @@ export function checkRecord(
 ): Check {
   if (request.isInvalid) return { error: "INVALID_RECORD" }
   const { sequence, producerEpoch: epoch, kind } = request.written
-  const duplicateOf = duplicateIn(known, { epoch, sequence, count: 1 + (request.more?.length ?? 0) })
+  const duplicateOf = findDuplicateBatch(known, { epoch, sequence, count: 1 + (request.more?.length ?? 0) })
   // An offset has no sequence number.
   if (duplicateOf !== undefined && kind !== "offset") return { duplicateOf }
   const lacksGuard = !hasOpenTransaction(rules, known, request) && !hasGuard && !ignoresGuard(rules, request)

@@ -1,8 +1,8 @@
 import * as z from "zod"
-import { count } from "../../broker/topics-config.ts"
+import { countSchema } from "../../broker/topics-config.ts"
 import { optionalBudget } from "../../budgets.ts"
 import { choice } from "../../choice.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { transactionBudgets, transactionsSection } from "../config.ts"
 
 const internalTopic = (about: string) =>
@@ -14,7 +14,7 @@ const internalTopic = (about: string) =>
         .max(7)
         .optional()
         .describe("The number of replicas. Default: 3, or all brokers if there are fewer."),
-      minInsyncReplicas: count(1, 7, 2, "min.insync.replicas. It is never more than the number of replicas."),
+      minInsyncReplicas: countSchema(1, 7, 2, "min.insync.replicas. It is never more than the number of replicas."),
       startIndex: z
         .int()
         .min(0)
@@ -101,7 +101,7 @@ export function mistakesInTransactions({
   if (transactions === undefined) return []
   const mistakes = Object.entries(internalTopicKeys).flatMap(([topic, key]) => {
     const { replicationFactor = 0 } = transactions[key]
-    return those(
+    return selectWhere(
       [
         topic in kafka.topics,
         {

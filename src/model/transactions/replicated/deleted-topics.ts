@@ -1,7 +1,7 @@
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { affords } from "../../budgets.ts"
+import { hasBudget } from "../../budgets.ts"
 import { answer } from "../answers.ts"
 import { callOf, isOnItsWay } from "../calls.ts"
 import type { Rules } from "../config.ts"
@@ -50,7 +50,7 @@ export function deletedTopicActions(
       kind: "protocol",
       cites: ["transactions.unknown-partition"],
       choices:
-        affords(transactions, "topicsDeleted") && transactions.members.length === 0
+        hasBudget(transactions, "topicsDeleted") && transactions.members.length === 0
           ? producers.map((call) => ({ call }))
           : [],
       guard(state, { call: name }) {

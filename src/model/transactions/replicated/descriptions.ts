@@ -1,13 +1,13 @@
 import type { Happening, Story, Summary, Where } from "../../../engine/index.ts"
 import type { Replica } from "../../broker/index.ts"
-import { combined, type Deeds, deedIn } from "../../story-parts.ts"
+import { type ActionDescriptions, combineTimelines, describeAction } from "../../story-parts.ts"
 import { transactionStory } from "../descriptions/index.ts"
 import { coordinatorName, entryText } from "../descriptions/names.ts"
 import { type Content, transactionLog } from "../entries.ts"
 import type { Transactions } from "../transactions.ts"
 import type { Replicated } from "./logs.ts"
 
-const deeds: Deeds = {
+const deeds: ActionDescriptions = {
   SkipUnknownPartition: [
     "{coordinator}",
     "finds no leader of {partition} in its metadata, assumes that it was deleted, and drops the marker",
@@ -27,12 +27,15 @@ export function storyOnReplicas(transactions: Transactions, cluster: Story<Repli
   // The first columns have room even in a narrow table.
   const partitions = (columns: Summary = {}): Summary =>
     Object.fromEntries(Object.entries(columns).filter(([name]) => transactions.dataPartitions.includes(name)))
-  return combined<Replicated>(
+  return combineTimelines<Replicated>(
     {
       happenings(before, _after, { action, choice }) {
         const request = before.calls[String((choice as Where).call)]?.request
         const coordinator = request?.kind === "WriteTxnMarkers" ? coordinatorName(request.coordinator) : "a coordinator"
-        return deedIn(deeds, { action, choice: { partition: "a partition", producer: 1, ...request, coordinator } })
+        return describeAction(deeds, {
+          action,
+          choice: { partition: "a partition", producer: 1, ...request, coordinator },
+        })
       },
     },
     { ...own, summary: () => ({}) },

@@ -17,7 +17,7 @@ import {
 import { isServing } from "../../broker/liveness.ts"
 import { appendContent, hasTooFewInSync } from "../../broker/replica/append.ts"
 import { ignoresMinInsyncReplicas } from "../../broker/replica/leader.variants.ts"
-import { leaderInput } from "../../broker/replica/leader-input.ts"
+import { buildLeaderInput } from "../../broker/replica/leader-input.ts"
 import { connected } from "../../network/channels.ts"
 import { type Content, isWritten } from "../entries.ts"
 import type { Logs } from "../logs.ts"
@@ -68,7 +68,7 @@ export function replicaLogs<S extends DataPlane>(
     offset: number,
   ): boolean {
     if (!leading(state, broker, partition)) return false
-    const input = { offset, ...leaderInput(kafka, state, broker, partition) }
+    const input = { offset, ...buildLeaderInput(kafka, state, broker, partition) }
     const result = applyRule(kafka.replacedRules, "acknowledge", input, (given) => {
       const hasEnough = given.isr.length >= given.minInsyncReplicas || ignoresMinInsyncReplicas(kafka.behaviour)
       return given.offset < given.highWatermark && hasEnough ? "acknowledge" : "wait"

@@ -5,7 +5,7 @@ import { checkpointActions } from "../../broker/actions/brokers/checkpoints.ts"
 import { clientActions } from "../../broker/actions/clients/index.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
 import { type DataPlane, initialTopics, type Kafka, partitionName, type StoredMetadata } from "../../broker/index.ts"
-import { listed } from "../../budgets.ts"
+import { toBudgets } from "../../budgets.ts"
 import { inFixedOrder } from "../../schedule.ts"
 import type { Rules } from "../config.ts"
 import { noTransactionHistory } from "../history.ts"
@@ -48,7 +48,7 @@ export function replicatedTransactions<S extends DataPlane>(
     rules,
     replicaLogs(kafka, metadataOf, originalTopics(kafka), startOf),
     dataPartitions,
-    listed(budgets),
+    toBudgets(budgets),
   )
 }
 

@@ -5,7 +5,7 @@ import { retentionActions } from "../../broker/actions/brokers/retention.ts"
 import { clientActions } from "../../broker/actions/clients/index.ts"
 import { withReplacedBrokers } from "../../broker/actions/clients/replaced-brokers.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
-import { type Budgets, withAftermath } from "../../budgets.ts"
+import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
 import type { Ensemble } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
@@ -41,8 +41,8 @@ export const kafkaActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budget
   startSecondBroker(kafka, ensemble),
   ...duplicateStopReplicaActions(kafka),
   ...lostSessionActions(kafka, ensemble),
-  ...withAftermath(budgets, interruptedLoadActions(kafka)),
-  ...withAftermath(budgets, diskFailureActions(kafka)),
+  ...withFollowUpSteps(budgets, interruptedLoadActions(kafka)),
+  ...withFollowUpSteps(budgets, diskFailureActions(kafka)),
   failControllerEvent(kafka),
   failToCreateLog(kafka),
   failReassignment(kafka),

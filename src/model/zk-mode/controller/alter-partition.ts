@@ -22,7 +22,7 @@ import { checkCompletion } from "./assignments.ts"
 import { isEligible } from "./context.ts"
 import { startTask } from "./event-queue.ts"
 import { keepDeadMembers, readResults, updateStates } from "./read-results.ts"
-import type { AlterPartitionRequest, Controller, StoredPartition } from "./state.ts"
+import type { ReceivedAlterPartition, StoredPartition, ZkController } from "./state.ts"
 import { writesUnfenced } from "./zookeeper-operations.ts"
 
 /**
@@ -33,8 +33,8 @@ import { writesUnfenced } from "./zookeeper-operations.ts"
  */
 function checkIsrChange(
   kafka: ZkKafka,
-  controller: Controller | null,
-  request: AlterPartitionRequest,
+  controller: ZkController | null,
+  request: ReceivedAlterPartition,
 ): AlterPartitionResult | null {
   const { broker, brokerEpoch, partition, change } = request
   if (controller === null) return { error: "NOT_CONTROLLER" }
@@ -63,7 +63,7 @@ export function alterPartition(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
 ): void {
   const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
   if (result === null) startTask(kafka, draft, me, { kind: "altering", asked: request })
@@ -75,7 +75,7 @@ export function failAlterPartition(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
 ): void {
   const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
   respond(kafka, draft, me, request, result ?? { error: "UNKNOWN_SERVER_ERROR" })
@@ -85,11 +85,11 @@ function respond(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
   result: AlterPartitionResult,
 ): void {
   if (checksEpochFirst(kafka, result)) startTask(kafka, draft, me, { kind: "confirming", asked: request })
-  else answer(draft, me, request, result)
+  else sendResponse(draft, me, request, result)
 }
 
 /** ZooKeeper has confirmed the controller's epoch (`checksEpochFirst`), so the rejection stands. */
@@ -97,10 +97,10 @@ export function handleEpochCheck(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
 ): void {
   const result = checkIsrChange(kafka, draft.controllers[me] ?? null, request)
-  answer(draft, me, request, result ?? { error: "UNKNOWN_SERVER_ERROR" })
+  sendResponse(draft, me, request, result ?? { error: "UNKNOWN_SERVER_ERROR" })
 }
 
 /**
@@ -119,7 +119,7 @@ const success = ({ leaderEpoch, version, isr }: StoredPartition): AlterPartition
 /** Whether all members of a new ISR are alive and not shutting down, and no added one has restarted since it fetched. */
 function hasEligibleMembers(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   stored: StoredPartition,
   { isr, brokerEpochs = {} }: IsrChange,
 ): boolean {
@@ -137,7 +137,7 @@ export function handleAlterPartitionWrite(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
   [result]: readonly Result[],
 ): "done" | "goesOn" {
   const controller = draft.controllers[me]
@@ -150,15 +150,15 @@ export function handleAlterPartitionWrite(
     controller.states[partition] = stored
     keepDeadMembers(controller, [partition])
     checkCompletion(controller, partition)
-    answer(draft, me, request, success(stored))
+    sendResponse(draft, me, request, success(stored))
   } else if (isr.some((member) => result?.path === paths.brokerId(member))) {
-    answer(draft, me, request, { error: "INELIGIBLE_REPLICA" })
+    sendResponse(draft, me, request, { error: "INELIGIBLE_REPLICA" })
   } else if (readsAfterConflict(kafka)) {
     startTask(kafka, draft, me, { kind: "comparing", asked: request })
     return "goesOn"
   } else {
     if (isOwnWrite(kafka, controller, request)) missOwnWrite(controller, partition, stored)
-    answer(draft, me, request, { error: "INVALID_UPDATE_VERSION" })
+    sendResponse(draft, me, request, { error: "INVALID_UPDATE_VERSION" })
   }
   return "done"
 }
@@ -169,24 +169,24 @@ export function handleAlterPartitionWrite(
  */
 const isOwnWrite = (
   kafka: ZkKafka,
-  { states }: Draft<Controller>,
-  { partition, change }: AlterPartitionRequest,
+  { states }: Draft<ZkController>,
+  { partition, change }: ReceivedAlterPartition,
 ): boolean => !writesUnfenced(kafka) && states[partition]?.version === change.partitionEpoch
 
 /**
  * The controller takes its own write for that of another process. It keeps comparing requests with the old version, but
  * reads ZooKeeper before it changes the state itself. So `states` has what is stored.
  */
-function missOwnWrite(controller: Draft<Controller>, partition: PartitionName, stored: Draft<StoredPartition>): void {
+function missOwnWrite(controller: Draft<ZkController>, partition: PartitionName, stored: Draft<StoredPartition>): void {
   controller.unseenWrites = { ...controller.unseenWrites, [partition]: stored.version - 1 }
   controller.states[partition] = stored
   keepDeadMembers(controller, [partition])
 }
 
-function answer(
+function sendResponse(
   draft: Draft<ClusterState>,
   me: BrokerId,
-  { broker, brokerEpoch, partition }: AlterPartitionRequest,
+  { broker, brokerEpoch, partition }: ReceivedAlterPartition,
   result: AlterPartitionResult,
 ): void {
   const response: ControllerMessage = { kind: "AlterPartitionResponse", brokerEpoch, partition, result }
@@ -201,7 +201,7 @@ export function handleAlterPartitionRead(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  request: AlterPartitionRequest,
+  request: ReceivedAlterPartition,
   results: readonly Result[],
 ): "done" | "goesOn" {
   const controller = draft.controllers[me]
@@ -209,7 +209,7 @@ export function handleAlterPartitionRead(
   controller.task = null
   updateStates(controller, [request.partition], readResults(results))
   const stored = controller.states[request.partition]
-  if (stored && isStored(stored, request.broker, request.change)) answer(draft, me, request, success(stored))
+  if (stored && isStored(stored, request.broker, request.change)) sendResponse(draft, me, request, success(stored))
   else alterPartition(kafka, draft, me, request)
   return controller.task === null ? "done" : "goesOn"
 }

@@ -4,7 +4,7 @@ import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { activePartitions, liveBrokers } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 
 /** Sends brokers the list of live brokers, and the leaders of some partitions. */
 export function sendMetadata(
@@ -43,7 +43,7 @@ export function sendPartitionStates(
 }
 
 /** A fix that no release has: the request names all topics, so that a broker can drop those whose deletion it has missed. */
-const allTopics = ({ behaviour }: ZkKafka, { topics }: Controller): { readonly topicIds?: readonly number[] } =>
+const allTopics = ({ behaviour }: ZkKafka, { topics }: ZkController): { readonly topicIds?: readonly number[] } =>
   behaviour.missedDeletion === "dropped"
     ? {
         topicIds: Object.values(topics)
@@ -53,7 +53,7 @@ const allTopics = ({ behaviour }: ZkKafka, { topics }: Controller): { readonly t
     : {}
 
 /** Before KAFKA-1867 a cluster without partitions got no metadata. */
-const dropsEmptyMetadata = ({ behaviour }: ZkKafka, controller: Controller): boolean =>
+const dropsEmptyMetadata = ({ behaviour }: ZkKafka, controller: ZkController): boolean =>
   behaviour.emptyMetadata === "dropped" && activePartitions(controller).length === 0
 
 /** Before KAFKA-972 the list of live brokers waited for the next change of a partition. */
@@ -63,7 +63,7 @@ export const delaysBrokerList = ({ behaviour }: ZkKafka): boolean => behaviour.b
  * Before KAFKA-13225 the controller sent no list if a partition had no live leader, because it expected to send that
  * partition's new state. There is no new state if nobody can lead.
  */
-function withholdsFailure(kafka: ZkKafka, controller: Controller): boolean {
+function withholdsFailure(kafka: ZkKafka, controller: ZkController): boolean {
   if (delaysBrokerList(kafka)) return true
   const isLed = (partition: PartitionName) => controller.live[controller.states[partition]?.leader ?? 0] !== undefined
   return kafka.behaviour.brokerNews === "unlessLeaderless" && !activePartitions(controller).every(isLed)

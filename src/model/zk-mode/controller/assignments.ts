@@ -3,7 +3,7 @@ import { isBeingReassigned, type PartitionAssignment, targetReplicas } from "../
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
-import type { Controller, KnownTopic, ReassignmentStep, StoredPartition, StoredTopic } from "./state.ts"
+import type { KnownTopic, ReassignmentStep, StoredPartition, StoredTopic, ZkController } from "./state.ts"
 
 /** The assignment of one partition of a topic. */
 export function assignmentIn(topic: StoredTopic, index: number): PartitionAssignment {
@@ -12,7 +12,7 @@ export function assignmentIn(topic: StoredTopic, index: number): PartitionAssign
 }
 
 /** The assignment of a partition as the controller knows it. It has no replicas if there is no such partition. */
-export function assignmentOf(controller: Pick<Controller, "topics">, partition: PartitionName): PartitionAssignment {
+export function assignmentOf(controller: Pick<ZkController, "topics">, partition: PartitionName): PartitionAssignment {
   const topic = controller.topics[topicOf(partition)]
   return topic ? assignmentIn(topic, indexOf(partition)) : { replicas: [], adding: [], removing: [] }
 }
@@ -35,7 +35,7 @@ export function withAssignment(topic: StoredTopic, index: number, next: Partitio
 
 /** Updates the assignment that the controller has cached for a partition. */
 export function setAssignment(
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   assignment: PartitionAssignment,
 ): void {
@@ -53,7 +53,7 @@ export function setAssignment(
  * replicas.
  */
 export function setReassignmentStep(
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   to: ReassignmentStep | null,
 ): void {
@@ -67,7 +67,7 @@ export function setReassignmentStep(
 /** Notes that a request is complete or has failed, so that the controller removes it from /admin/reassign_partitions. */
 export function markFinished(
   { behaviour }: ZkKafka,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   target: readonly BrokerId[],
 ): void {
@@ -79,14 +79,14 @@ export const isComplete = (assignment: PartitionAssignment, stored: StoredPartit
   !isBeingReassigned(assignment) || targetReplicas(assignment).every((broker) => stored?.isr.includes(broker))
 
 /** The controller has written a state itself. If that completes a reassignment, the controller does not notice. */
-export function overlookCompletion(kafka: ZkKafka, controller: Draft<Controller>, partition: PartitionName): void {
+export function overlookCompletion(kafka: ZkKafka, controller: Draft<ZkController>, partition: PartitionName): void {
   if (controller.reassignments[partition]?.kind !== "waiting") return
   if (isComplete(assignmentOf(controller, partition), controller.states[partition]) && !watchesState(kafka))
     controller.reassignments[partition] = { kind: "stalled" }
 }
 
 /** A leader has changed its ISR, so the controller checks the reassignment (KafkaController.maybeCompleteReassignment). */
-export function checkCompletion(controller: Draft<Controller>, partition: PartitionName): void {
+export function checkCompletion(controller: Draft<ZkController>, partition: PartitionName): void {
   const isStalled = controller.reassignments[partition]?.kind === "stalled"
   if (isStalled && controller.states[partition]) controller.reassignments[partition] = { kind: "waiting" }
 }

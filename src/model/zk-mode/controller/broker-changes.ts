@@ -8,7 +8,7 @@ import { dropRequests, sendHostedReplicas, sendLeaderAndIsr } from "./control-re
 import { failsAt } from "./event-queue.ts"
 import { takeOffline } from "./offline-replicas.ts"
 import { resumeReassignments } from "./reassignment-start.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 import { hostsOf, recreateDeletedReplicas, resumeDeletions } from "./topic-deletion.ts"
 import { resumeElections } from "./unelected.ts"
 import { isTracked } from "./untracked-replicas.ts"
@@ -19,7 +19,7 @@ type Registered = Readonly<Record<BrokerId, number>>
 export function updateBrokers(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, registered: Registered): void {
   const controller = draft.controllers[me]
   if (!controller) return
-  const { bounced, dead } = brokerChanges(kafka, controller, registered)
+  const { bounced, dead } = findBrokerChanges(kafka, controller, registered)
   for (const broker of [...bounced, ...dead]) dropRequests(draft, me, broker)
   controller.registered = { ...registered }
   continueBrokerChanges(kafka, draft, me)
@@ -33,7 +33,7 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
   const controller = draft.controllers[me]
   if (!controller?.registered) return
   const { registered } = controller
-  const { started, bounced, dead } = brokerChanges(kafka, controller, registered)
+  const { started, bounced, dead } = findBrokerChanges(kafka, controller, registered)
   const kinds = [started, bounced, dead].filter((brokers) => brokers.length > 0)
   const isTogether = handlesChangesTogether(kafka)
   const current = isTogether ? kinds.flat() : (kinds[0] ?? [])
@@ -59,7 +59,7 @@ export function continueBrokerChanges(kafka: ZkKafka, draft: Draft<ClusterState>
  * The brokers that have started, restarted, and left since the controller last read them. A broker whose broker epoch
  * (the czxid of its registration) is larger than before has left and returned between two reads.
  */
-function brokerChanges(kafka: ZkKafka, controller: Draft<Controller>, registered: Registered) {
+function findBrokerChanges(kafka: ZkKafka, controller: Draft<ZkController>, registered: Registered) {
   const { live } = controller
   const before = liveBrokers(controller)
   const hasNewEpoch = (broker: BrokerId) => (registered[broker] ?? 0) > (live[broker] ?? 0)

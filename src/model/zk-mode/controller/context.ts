@@ -1,25 +1,27 @@
 import { indexOf, replicaName, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 
 /** Lookups in what a controller knows about the cluster (Kafka's ControllerContext). */
 
 /** The brokers that the controller believes to be alive, by id. */
-export const liveBrokers = ({ live }: Pick<Controller, "live">): BrokerId[] =>
+export const liveBrokers = ({ live }: Pick<ZkController, "live">): BrokerId[] =>
   Object.keys(live)
     .map(Number)
     .sort((a, b) => a - b)
 
 /** Whether the controller has a connection to a broker. One that has left can count as live for a while longer. */
-export const isConnected = ({ live, registered }: Pick<Controller, "live" | "registered">, broker: BrokerId): boolean =>
-  live[broker] !== undefined && (registered === undefined || registered[broker] !== undefined)
+export const isConnected = (
+  { live, registered }: Pick<ZkController, "live" | "registered">,
+  broker: BrokerId,
+): boolean => live[broker] !== undefined && (registered === undefined || registered[broker] !== undefined)
 
 /**
  * Whether a broker can become a leader or join an ISR: it is believed to be alive and is not shutting down
  * (ControllerContext.isLiveBroker).
  */
 export const isEligible = (
-  { live, shuttingDown }: Pick<Controller, "live" | "shuttingDown">,
+  { live, shuttingDown }: Pick<ZkController, "live" | "shuttingDown">,
   broker: BrokerId,
 ): boolean => live[broker] !== undefined && !shuttingDown.includes(broker)
 
@@ -27,7 +29,7 @@ export const isEligible = (
  * What a controller knows, for decisions about one partition. A broker whose disk with that partition has failed counts as dead
  * (ControllerContext.isReplicaOnline).
  */
-export function knownFor(controller: Controller, partition: PartitionName): Controller {
+export function viewForPartition(controller: ZkController, partition: PartitionName): ZkController {
   const { offlineReplicas = [], live } = controller
   const isOnline = ([broker]: readonly [string, number]) =>
     !offlineReplicas.includes(replicaName(Number(broker), partition))
@@ -36,23 +38,23 @@ export function knownFor(controller: Controller, partition: PartitionName): Cont
     : { ...controller, live: Object.fromEntries(Object.entries(live).filter(isOnline)) }
 }
 
-export const replicasOf = (controller: Pick<Controller, "topics">, partition: PartitionName): readonly BrokerId[] =>
+export const replicasOf = (controller: Pick<ZkController, "topics">, partition: PartitionName): readonly BrokerId[] =>
   controller.topics[topicOf(partition)]?.assignment[indexOf(partition)] ?? []
 
 /** The partitions that have a state and whose topic is not being deleted, in order. */
-export const activePartitions = (controller: Controller): PartitionName[] =>
+export const activePartitions = (controller: ZkController): PartitionName[] =>
   partitionsWhere(controller, (deletion) => deletion === undefined)
 
 /**
  * The same, with the partitions of topics whose deletion waits for a reassignment and has not started. A broker that
  * starts is sent their state too.
  */
-export const startedPartitions = (controller: Controller): PartitionName[] =>
+export const startedPartitions = (controller: ZkController): PartitionName[] =>
   partitionsWhere(controller, (deletion) => deletion === undefined || deletion === null)
 
 const partitionsWhere = (
-  { states, deletions }: Controller,
-  isWanted: (deletion: Controller["deletions"][string] | undefined) => boolean,
+  { states, deletions }: ZkController,
+  isWanted: (deletion: ZkController["deletions"][string] | undefined) => boolean,
 ): PartitionName[] =>
   Object.keys(states)
     .filter((partition) => isWanted(deletions[topicOf(partition)]))

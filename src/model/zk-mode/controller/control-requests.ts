@@ -1,14 +1,14 @@
 import type { Draft } from "immer"
 import type { PartitionState } from "../../broker/messages.ts"
 import { brokerProcess, topicOf } from "../../broker/names.ts"
-import type { BrokerId, PartitionMetadata, PartitionName } from "../../broker/state.ts"
+import type { BrokerId, CachedPartition, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { type ControlMessage, epochDuringDelete } from "../messages.ts"
 import type { ClusterState } from "../state.ts"
 import { isConnected, liveBrokers, replicasOf } from "./context.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 
 type Request = Exclude<ControlMessage, { kind: "StopReplicaResponse" }>
 type WithoutEpochs<R> = R extends Request ? Omit<R, "controllerEpoch" | "brokerEpoch"> : never
@@ -17,7 +17,12 @@ type WithoutEpochs<R> = R extends Request ? Omit<R, "controllerEpoch" | "brokerE
  * Sends a request if there is a connection to the broker. The request carries the controller epoch, and the broker epoch
  * of the registration that it is meant for.
  */
-function toBroker(draft: Draft<ClusterState>, me: BrokerId, broker: BrokerId, request: WithoutEpochs<Request>): void {
+function sendToBroker(
+  draft: Draft<ClusterState>,
+  me: BrokerId,
+  broker: BrokerId,
+  request: WithoutEpochs<Request>,
+): void {
   const controller = draft.controllers[me]
   const brokerEpoch = controller?.live[broker]
   if (!controller || brokerEpoch === undefined || !isConnected(controller, broker)) return
@@ -41,7 +46,7 @@ export function sendLeaderAndIsr(
       (partition) => replicasOf(controller, partition).includes(broker) && isRecipient(broker, partition),
     )
     const states = hosted.flatMap((partition) => partitionState(controller, partition))
-    if (states.length > 0) toBroker(draft, me, broker, { kind: "LeaderAndIsr", partitions: states })
+    if (states.length > 0) sendToBroker(draft, me, broker, { kind: "LeaderAndIsr", partitions: states })
   }
 }
 
@@ -58,11 +63,11 @@ export function sendHostedReplicas(
     const hosted = kafka.partitions
       .filter((partition) => replicasOf(controller, partition).includes(broker))
       .map((partition) => [partition, controller.topics[topicOf(partition)]?.topicId])
-    toBroker(draft, me, broker, { kind: "LeaderAndIsr", partitions: [], hosted: Object.fromEntries(hosted) })
+    sendToBroker(draft, me, broker, { kind: "LeaderAndIsr", partitions: [], hosted: Object.fromEntries(hosted) })
   }
 }
 
-function partitionState(controller: Draft<Controller>, partition: PartitionName): PartitionState[] {
+function partitionState(controller: Draft<ZkController>, partition: PartitionName): PartitionState[] {
   const stored = controller.states[partition]
   const topic = controller.topics[topicOf(partition)]
   if (!stored || !topic) return []
@@ -98,7 +103,7 @@ export function sendUpdateMetadata(
   )
   const live = liveBrokers(controller)
   for (const broker of brokers)
-    toBroker(draft, me, broker, {
+    sendToBroker(draft, me, broker, {
       kind: "UpdateMetadata",
       controller: me,
       brokers: live,
@@ -107,7 +112,7 @@ export function sendUpdateMetadata(
     })
 }
 
-function partitionMetadata(controller: Draft<Controller>, partition: PartitionName): PartitionMetadata | null {
+function partitionMetadata(controller: Draft<ZkController>, partition: PartitionName): CachedPartition | null {
   const stored = controller.states[partition]
   const topic = controller.topics[topicOf(partition)]
   if (!stored || !topic || controller.deletions[topicOf(partition)] !== undefined) return null
@@ -136,7 +141,7 @@ export function sendStopReplica(
     return { partition, leaderEpoch, deletePartition }
   })
   for (const broker of brokers)
-    toBroker(draft, me, broker, { kind: "StopReplica", topic, topicId: known.topicId, partitions: stopped })
+    sendToBroker(draft, me, broker, { kind: "StopReplica", topic, topicId: known.topicId, partitions: stopped })
 }
 
 /**
@@ -156,7 +161,7 @@ export function dropRequests(draft: Draft<ClusterState>, me: BrokerId, broker: B
 }
 
 /** Drops the responses of a broker to a controller whose process has stopped. */
-export function dropAnswers(draft: Draft<ClusterState>, broker: BrokerId, controller: BrokerId): void {
+export function dropResponses(draft: Draft<ClusterState>, broker: BrokerId, controller: BrokerId): void {
   const link = linkName(brokerProcess(broker), brokerProcess(controller))
   const channel = draft.controlChannels[link]
   if (channel && channel.length > 0)

@@ -6,7 +6,7 @@ import { send } from "../../network/channels.ts"
 import type { ClusterState } from "../state.ts"
 import { activePartitions, replicasOf } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
-import type { Controller, ShutdownRequest } from "./state.ts"
+import type { ShutdownRequest, ZkController } from "./state.ts"
 
 /**
  * A broker wants to stop. From now on it counts as shutting down, and its followers are told to stop fetching. The
@@ -18,7 +18,7 @@ export function beginShutdown(draft: Draft<ClusterState>, me: BrokerId, request:
   const { broker, brokerEpoch } = request
   const knownEpoch = controller?.live[broker]
   if (!controller || knownEpoch === undefined || brokerEpoch < knownEpoch) {
-    answer(draft, me, request, null)
+    sendResponse(draft, me, request, null)
     return false
   }
   if (!controller.shuttingDown.includes(broker)) controller.shuttingDown.push(broker)
@@ -40,15 +40,15 @@ export function endShutdown(draft: Draft<ClusterState>, me: BrokerId): void {
   if (!controller?.leaving) return
   const request = controller.leaving
   controller.leaving = null
-  answer(draft, me, request, stillLed(controller, request.broker))
+  sendResponse(draft, me, request, findLedPartitions(controller, request.broker))
 }
 
-const stillLed = (controller: Controller, broker: BrokerId): PartitionName[] =>
+const findLedPartitions = (controller: ZkController, broker: BrokerId): PartitionName[] =>
   activePartitions(controller).filter(
     (partition) => controller.states[partition]?.leader === broker && replicasOf(controller, partition).length > 1,
   )
 
-function answer(
+function sendResponse(
   draft: Draft<ClusterState>,
   me: BrokerId,
   { broker, brokerEpoch }: ShutdownRequest,

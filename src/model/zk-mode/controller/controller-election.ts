@@ -11,13 +11,13 @@ import { dropRequests } from "./control-requests.ts"
 import { beginShutdown } from "./controlled-shutdown.ts"
 import {
   continuesWhenReplaced,
+  ignoresChangesAfterResigning,
   remembersReassignments,
-  staysDeafAfterResigning,
   watchesControllerEpoch,
 } from "./controller-election.variants.ts"
 import { enqueue } from "./event-queue.ts"
 import { targetsOf } from "./reassignment-start.ts"
-import type { AlterPartitionRequest } from "./state.ts"
+import type { ReceivedAlterPartition } from "./state.ts"
 
 /** Reads who the controller is, with a watch for changes, and the last controller epoch. */
 export function lookUpController(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId): void {
@@ -127,8 +127,8 @@ export function resign(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId)
   if (remembersReassignments(kafka)) broker.remembered = targetsOf(controller)
   const { task, leaving } = controller
   draft.controllers[me] = null
-  if (staysDeafAfterResigning(kafka)) broker.hasResigned = true
+  if (ignoresChangesAfterResigning(kafka)) broker.hasResigned = true
   if (leaving) beginShutdown(draft, me, { ...leaving })
-  if (task && "asked" in task) alterPartition(kafka, draft, me, task.asked as AlterPartitionRequest)
+  if (task && "asked" in task) alterPartition(kafka, draft, me, task.asked as ReceivedAlterPartition)
   for (const broker of kafka.brokers) dropRequests(draft, me, broker)
 }

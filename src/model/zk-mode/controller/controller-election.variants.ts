@@ -15,7 +15,7 @@ export const remembersReassignments = ({ behaviour }: ZkKafka): boolean =>
   behaviour.resignation === "keepsReassignments"
 
 /** Before KAFKA-928 a broker that had resigned once ignored changes of brokers and topics as a later controller. */
-export const staysDeafAfterResigning = ({ behaviour }: ZkKafka): boolean => behaviour.laterReigns === "areDeaf"
+export const ignoresChangesAfterResigning = ({ behaviour }: ZkKafka): boolean => behaviour.laterReigns === "areDeaf"
 
 /** Before KAFKA-1096 every broker watched the controller epoch. */
 export const watchesControllerEpoch = ({ behaviour }: ZkKafka): boolean => behaviour.controllerEpoch === "watched"

@@ -1,5 +1,5 @@
 import { applyRule } from "../../apply-rule.ts"
-import type { Elected, offlineElection } from "../../broker/decisions/leader-election.ts"
+import type { ElectedLeaderAndIsr, offlineElection } from "../../broker/decisions/leader-election.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import type { ElectLeaderInput } from "../../rule-inputs.ts"
 import type { ZkKafka } from "../kafka.ts"
@@ -15,7 +15,7 @@ export function electLeader(
   { replacedRules }: ZkKafka,
   strategy: typeof offlineElection,
   { partition, election, replicas, stored, isActive, isUncleanAllowed = false }: PartitionElection,
-): Elected | null {
+): ElectedLeaderAndIsr | null {
   const { isr } = stored
   const usual = strategy(replicas, isr, isActive, isUncleanAllowed)
   if (!replacedRules.electLeader) return usual

@@ -6,7 +6,7 @@ import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import type { ZooKeeperPurpose } from "../zookeeper-client/purpose.ts"
 import type { ControllerEvent, ControllerTask, FailingPoint } from "./state.ts"
-import { operationsOf } from "./zookeeper-operations.ts"
+import { buildOperations } from "./zookeeper-operations.ts"
 
 /**
  * Adds an event to the queue of an active controller, unless it is there already, and handles it at once if the
@@ -52,7 +52,7 @@ export function sendTask(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerI
   const controller = draft.controllers[me]
   if (!controller?.task || !canRequest(draft, brokerProcess(me))) return
   const purpose: ZooKeeperPurpose = { kind: "controllerTask", epoch: controller.epoch }
-  request(draft, brokerProcess(me), operationsOf(kafka, controller, controller.task), purpose)
+  request(draft, brokerProcess(me), buildOperations(kafka, controller, controller.task), purpose)
 }
 
 /** Whether an unexpected error ends the event here. It happens once, and drops the changes of brokers that are not handled yet. */

@@ -23,9 +23,9 @@ import {
 } from "./read-results.ts"
 import { removeFinished, startRequested } from "./reassignment-node.ts"
 import { reassignmentsToResume } from "./reassignment-start.ts"
-import type { Controller, ControllerEvent } from "./state.ts"
+import type { ControllerEvent, ZkController } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
-import { neededTransitions } from "./transitions.ts"
+import { planTransitions } from "./transitions.ts"
 import { updateSettings } from "./unclean-topics.ts"
 
 /** Handles an event, once everything that it needs has been read from ZooKeeper. */
@@ -42,7 +42,7 @@ export function handleReadResult(
   if (event === "finishedReassignments" && removeFinished(kafka, draft, me, found)) return
   updateSettings(kafka, controller, found)
   if (event === "failover") {
-    const topics = takeOffice(kafka, draft, me, controller, found)
+    const topics = handleFailover(kafka, draft, me, controller, found)
     if (topics.length > 0) {
       startTask(kafka, draft, me, { kind: "restoring", topics })
       return
@@ -66,7 +66,7 @@ export function handleReadResult(
   else if (event === "states") {
     updateStates(controller, partitions, found)
     const isChanging = (partition: PartitionName) =>
-      neededTransitions(kafka, controller).some((needed) => needed.partition === partition)
+      planTransitions(kafka, controller).some((needed) => needed.partition === partition)
     sendPartitionStates(
       draft,
       me,
@@ -80,11 +80,11 @@ export function handleReadResult(
  * A new controller takes everything from what it has read, and sends its first requests
  * (KafkaController.onControllerFailover). Returns the topics whose nodes it has to write.
  */
-function takeOffice(
+function handleFailover(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   found: ReadResults,
 ): TopicName[] {
   controller.live = registeredBrokers(kafka, found)
@@ -107,7 +107,7 @@ function takeOffice(
  * A topic whose node has no id gets a new one, although its replicas may know another (KafkaController.processTopicIds). Returns
  * these topics.
  */
-function giveMissingIds(draft: Draft<ClusterState>, { topics }: Draft<Controller>): TopicName[] {
+function giveMissingIds(draft: Draft<ClusterState>, { topics }: Draft<ZkController>): TopicName[] {
   const without = Object.keys(topics).filter((topic) => topics[topic]?.hasNoId)
   for (const topic of without) {
     const known = topics[topic]
@@ -127,13 +127,13 @@ function sendFirstRequests(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
 ): void {
   const isListFirst = !sendsBrokerListLast(kafka)
   if (isListFirst) sendMetadata(kafka, draft, me, liveBrokers(controller))
   sendHostedReplicas(kafka, draft, me, liveBrokers(controller))
   if (!controller.failsReplicaChanges) sendPartitionStates(draft, me, startedPartitions(controller))
-  if (!isListFirst && neededTransitions(kafka, controller).length === 0)
+  if (!isListFirst && planTransitions(kafka, controller).length === 0)
     sendMetadata(kafka, draft, me, liveBrokers(controller))
 }
 
@@ -141,7 +141,7 @@ function sendFirstRequests(
  * A fix that no release has: a new controller cannot tell whether a leader has lost records in its current epoch. So it treats each
  * leader that has ever reported a loss as restarted, which bumps the epoch before that broker gets any request.
  */
-function bounceLeadersAfterLoss({ states, live, starting }: Draft<Controller>, found: ReadResults): void {
+function bounceLeadersAfterLoss({ states, live, starting }: Draft<ZkController>, found: ReadResults): void {
   for (const { leader } of Object.values(states)) {
     if (leader === null) continue
     const registration = found.get(paths.brokerId(leader))

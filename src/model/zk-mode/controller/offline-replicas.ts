@@ -2,8 +2,8 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { activePartitions, replicasOf, startedPartitions } from "./context.ts"
-import type { Controller, Transition } from "./state.ts"
-import { isElection, neededTransitions, stateInNewEpoch, withoutReplicas } from "./transitions.ts"
+import type { PartitionTransition, ZkController } from "./state.ts"
+import { isElection, planTransitions, stateInNewEpoch, withoutReplicas } from "./transitions.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
 /**
@@ -12,7 +12,7 @@ import { isTracked } from "./untracked-replicas.ts"
  */
 export function takeOffline(
   { behaviour }: ZkKafka,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   brokers: readonly BrokerId[],
   at: "failure" | "failover",
 ): void {
@@ -21,8 +21,8 @@ export function takeOffline(
 }
 
 /** The partition states to write next. A broker whose removals these are counts as handled from now on. */
-export function takeTransitions(kafka: ZkKafka, controller: Draft<Controller>): Transition[] {
-  const needed = neededTransitions(kafka, controller)
+export function takeTransitions(kafka: ZkKafka, controller: Draft<ZkController>): PartitionTransition[] {
+  const needed = planTransitions(kafka, controller)
   const { goingOffline } = controller
   if (!goingOffline) return needed
   const elections = goingOffline.electsFirst ? needed.filter((one) => isElection(controller, one)) : []
@@ -31,12 +31,17 @@ export function takeTransitions(kafka: ZkKafka, controller: Draft<Controller>): 
   if (others.length > 0) goingOffline.brokers = others
   else delete controller.goingOffline
   const partitions = goingOffline.electsFirst ? activePartitions(controller) : startedPartitions(controller)
-  const removals = partitions.flatMap((partition) => removal(kafka, controller, partition, broker))
+  const removals = partitions.flatMap((partition) => planRemoval(kafka, controller, partition, broker))
   return removals.length > 0 ? removals : takeTransitions(kafka, controller)
 }
 
 /** The leader epoch rises even if the replica is the last member of the ISR, and stays (ReplicaStateMachine.removeReplicasFromIsr). */
-function removal(kafka: ZkKafka, controller: Controller, partition: PartitionName, broker: BrokerId): Transition[] {
+function planRemoval(
+  kafka: ZkKafka,
+  controller: ZkController,
+  partition: PartitionName,
+  broker: BrokerId,
+): PartitionTransition[] {
   const stored = controller.states[partition]
   if (!stored?.isr.includes(broker) || !replicasOf(controller, partition).includes(broker)) return []
   if (stored.controllerEpoch > controller.epoch || controller.failsReplicaChanges) return []

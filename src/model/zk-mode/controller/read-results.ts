@@ -4,7 +4,7 @@ import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
 import type { Result, Success } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
-import type { Controller, KnownTopic, StoredPartition, StoredTopic } from "./state.ts"
+import type { KnownTopic, StoredPartition, StoredTopic, ZkController } from "./state.ts"
 
 /** The nodes that a batch of reads has found, by path. Lists of children are under the path with a slash at the end. */
 export type ReadResults = ReadonlyMap<string, Success>
@@ -41,7 +41,7 @@ export function storedTopics(kafka: ZkKafka, found: ReadResults): Record<TopicNa
  */
 export function updateTopics(
   kafka: ZkKafka,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   stored: Record<TopicName, Draft<KnownTopic>>,
 ): TopicName[] {
   const before = controller.topics
@@ -57,7 +57,7 @@ export function updateTopics(
 }
 
 /** A controller takes only new partitions from the node, since what it knows of the others may have been overwritten. */
-function keepAssignments(before: Draft<Controller>["topics"], stored: Record<TopicName, Draft<KnownTopic>>): void {
+function keepAssignments(before: Draft<ZkController>["topics"], stored: Record<TopicName, Draft<KnownTopic>>): void {
   for (const [topic, now] of Object.entries(stored)) {
     const known = before[topic]
     if (known?.topicId !== now.topicId) continue
@@ -70,7 +70,7 @@ function keepAssignments(before: Draft<Controller>["topics"], stored: Record<Top
 
 /** Replaces the controller's states of some partitions by the stored ones. */
 export function updateStates(
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partitions: readonly PartitionName[],
   found: ReadResults,
 ): void {
@@ -87,7 +87,7 @@ export function updateStates(
  * controller removes only replicas whose broker it sees fail, and this failure is past (ReplicaStateMachine). Since
  * KAFKA-14140 the controller rejects such an ISR with INELIGIBLE_REPLICA.
  */
-export function keepDeadMembers(controller: Draft<Controller>, partitions: readonly PartitionName[]): void {
+export function keepDeadMembers(controller: Draft<ZkController>, partitions: readonly PartitionName[]): void {
   const isDead = (broker: BrokerId) => controller.live[broker] === undefined
   for (const partition of partitions) {
     const { leader = null, isr = [] } = controller.states[partition] ?? {}

@@ -10,9 +10,10 @@ import { replicasOf } from "./context.ts"
 import { enqueue, startTask } from "./event-queue.ts"
 import type { ReadResults } from "./read-results.ts"
 import { recordRequest, targetsOf } from "./reassignment-start.ts"
-import type { Controller, Targets } from "./state.ts"
+import type { ReassignmentTargets, ZkController } from "./state.ts"
 
-const requestsIn = (found: ReadResults) => Object.entries((found.get(paths.reassignments)?.data ?? {}) as Targets)
+const requestsIn = (found: ReadResults) =>
+  Object.entries((found.get(paths.reassignments)?.data ?? {}) as ReassignmentTargets)
 
 /** Since 1.1 the controller notices only that /admin/reassign_partitions is created (PartitionReassignmentHandler). */
 export function handleRequestsEvent(
@@ -32,7 +33,7 @@ export function handleRequestsEvent(
 export function startRequested(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   found: ReadResults,
 ): void {
   for (const [partition, target] of requestsIn(found)) {

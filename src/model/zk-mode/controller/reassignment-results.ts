@@ -10,7 +10,7 @@ import { assignmentOf, isComplete, markFinished, setAssignment, setReassignmentS
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendUpdateMetadata } from "./control-requests.ts"
 import { forgetAdded } from "./reassignment-start.ts"
-import type { ControllerTask, StoredPartition, Transition } from "./state.ts"
+import type { ControllerTask, PartitionTransition, StoredPartition } from "./state.ts"
 import { resumeDeletions } from "./topic-deletion.ts"
 import { postponeElection, resumeElections } from "./unelected.ts"
 import { setTracked } from "./untracked-replicas.ts"
@@ -109,7 +109,7 @@ function sendAndForgetEpoch(
 }
 
 /** Whether the leader epoch is all that changes. */
-const isOnlyNewEpoch = (before: Pick<StoredPartition, "leader" | "isr">, next: Transition["next"]): boolean =>
+const isOnlyNewEpoch = (before: Pick<StoredPartition, "leader" | "isr">, next: PartitionTransition["next"]): boolean =>
   before.leader === next.leader && before.isr.length === next.isr.length
 
 /** Older controllers sent the leader epoch of a reassignment only to the replicas. */

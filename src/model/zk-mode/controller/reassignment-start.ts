@@ -7,7 +7,7 @@ import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 import { assignmentOf } from "./assignments.ts"
 import { continueReassignments } from "./reassignment.ts"
-import type { Controller, ReassignmentStep } from "./state.ts"
+import type { ReassignmentStep, ZkController } from "./state.ts"
 
 /**
  * Starts to give a partition other replicas. This replaces a reassignment that is in flight
@@ -27,7 +27,7 @@ export function startReassignment(
 }
 
 /** The target replicas of all reassignments that a controller knows. */
-export const targetsOf = (controller: Controller): Record<PartitionName, BrokerId[]> =>
+export const targetsOf = (controller: ZkController): Record<PartitionName, BrokerId[]> =>
   Object.fromEntries(
     Object.entries(controller.reassignments).map(([partition, step]) => [
       partition,
@@ -42,7 +42,7 @@ export const targetsOf = (controller: Controller): Record<PartitionName, BrokerI
  */
 export function reassignmentsToResume(
   kafka: ZkKafka,
-  controller: Pick<Controller, "topics">,
+  controller: Pick<ZkController, "topics">,
   remembered: Readonly<Record<PartitionName, readonly BrokerId[]>> = {},
 ): Record<PartitionName, Draft<ReassignmentStep>> {
   const resumed = kafka.partitions.flatMap((partition): [PartitionName, Draft<ReassignmentStep>][] => {
@@ -59,7 +59,7 @@ export function reassignmentsToResume(
  * A reassignment may wait for a broker that has just started. It is tried again
  * (KafkaController.maybeResumeReassignments). Returns the partitions of these reassignments.
  */
-export function resumeReassignments(controller: Draft<Controller>, started: readonly BrokerId[]): PartitionName[] {
+export function resumeReassignments(controller: Draft<ZkController>, started: readonly BrokerId[]): PartitionName[] {
   const resumed = Object.keys(controller.reassignments).filter((partition) =>
     targetReplicas(assignmentOf(controller, partition)).some((broker) => started.includes(broker)),
   )
@@ -70,7 +70,7 @@ export function resumeReassignments(controller: Draft<Controller>, started: read
 /** For the properties: records the requested target. */
 export function recordRequest(
   draft: Draft<ClusterState>,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   target: readonly BrokerId[],
 ): void {
@@ -89,7 +89,7 @@ export function recordRequest(
  */
 export function forgetAdded(
   draft: Draft<ClusterState>,
-  { epoch }: Pick<Controller, "epoch">,
+  { epoch }: Pick<ZkController, "epoch">,
   partition: PartitionName,
   isOver: (broker: BrokerId) => boolean,
 ): void {

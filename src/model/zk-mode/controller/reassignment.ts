@@ -6,11 +6,11 @@ import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { assignmentOf, isComplete, markFinished, setReassignmentStep } from "./assignments.ts"
-import { knownFor } from "./context.ts"
+import { viewForPartition } from "./context.ts"
 import { sendStopReplica } from "./control-requests.ts"
 import { electLeader } from "./elect-leader.ts"
 import { failsAt, startTask } from "./event-queue.ts"
-import type { ReassignmentStep, StoredPartition, Transition } from "./state.ts"
+import type { PartitionTransition, ReassignmentStep, StoredPartition } from "./state.ts"
 import { stateInNewEpoch, withoutReplicas } from "./transitions.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
@@ -94,7 +94,7 @@ function decide(kafka: ZkKafka, draft: Draft<ClusterState>, me: BrokerId, partit
     markFinished(kafka, controller, partition, target)
     return false
   }
-  const { live } = knownFor(controller, partition)
+  const { live } = viewForPartition(controller, partition)
   const isLive = (broker: BrokerId) => live[broker] !== undefined
   const keepsLeader = stored.leader !== null && target.includes(stored.leader) && isLive(stored.leader)
   const elected = keepsLeader
@@ -142,7 +142,7 @@ function writeState(
   const stored = controller?.states[partition]
   if (!controller || !stored) return false
   const next = stateInNewEpoch(kafka, controller, stored, after)
-  const transition: Transition = { partition, next, expected: stored.version }
+  const transition: PartitionTransition = { partition, next, expected: stored.version }
   startTask(kafka, draft, me, { kind: "reassigning", transition, to })
   return true
 }

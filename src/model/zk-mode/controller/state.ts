@@ -45,10 +45,10 @@ export type ControllerEvent =
   | "finishedReassignments"
 
 /** The target replicas of some partitions, as in /admin/reassign_partitions. */
-export type Targets = Readonly<Record<PartitionName, readonly BrokerId[]>>
+export type ReassignmentTargets = Readonly<Record<PartitionName, readonly BrokerId[]>>
 
 /** A new state of a partition that the controller writes to ZooKeeper. */
-export interface Transition {
+export interface PartitionTransition {
   readonly partition: PartitionName
   readonly next: Omit<StoredPartition, "version">
   /** The version that it replaces, or null if the node does not exist yet. */
@@ -56,7 +56,7 @@ export interface Transition {
 }
 
 /** A leader's request to change the ISR, with its sender. */
-export interface AlterPartitionRequest {
+export interface ReceivedAlterPartition {
   readonly broker: BrokerId
   readonly brokerEpoch: number
   readonly partition: PartitionName
@@ -99,21 +99,21 @@ export type ControllerTask =
       /** Null at the end of a reassignment. */
       readonly to: ReassignmentStep | null
     }
-  | { readonly kind: "reassigning"; readonly transition: Transition; readonly to: ReassignmentStep }
+  | { readonly kind: "reassigning"; readonly transition: PartitionTransition; readonly to: ReassignmentStep }
   | { readonly kind: "reading"; readonly event: ControllerEvent; readonly partitions: readonly PartitionName[] }
-  | { readonly kind: "writing"; readonly transitions: readonly Transition[] }
+  | { readonly kind: "writing"; readonly transitions: readonly PartitionTransition[] }
   | { readonly kind: "deleting"; readonly topic: TopicName }
   | { readonly kind: "restoring"; readonly topics: readonly TopicName[] }
   /** Writes /admin/reassign_partitions, or deletes it if no request remains. */
-  | { readonly kind: "listing"; readonly remaining: Targets }
-  | { readonly kind: "altering"; readonly asked: AlterPartitionRequest }
+  | { readonly kind: "listing"; readonly remaining: ReassignmentTargets }
+  | { readonly kind: "altering"; readonly asked: ReceivedAlterPartition }
   /** Checks the controller epoch before a request for an unknown partition is rejected. */
-  | { readonly kind: "confirming"; readonly asked: AlterPartitionRequest }
+  | { readonly kind: "confirming"; readonly asked: ReceivedAlterPartition }
   /** Reads the state of a partition after the write of a new ISR was rejected for its version. */
-  | { readonly kind: "comparing"; readonly asked: AlterPartitionRequest }
+  | { readonly kind: "comparing"; readonly asked: ReceivedAlterPartition }
 
 /** What a broker keeps while it believes that it is the controller. */
-export interface Controller {
+export interface ZkController {
   readonly epoch: number
   /** The version of `/controller_epoch` after its election. Every write checks it. */
   readonly epochVersion: number
@@ -160,7 +160,7 @@ export interface Controller {
   readonly deletions: Readonly<Record<TopicName, readonly BrokerId[] | null>>
   readonly reassignments: Readonly<Record<PartitionName, ReassignmentStep>>
   /** The requests to remove from /admin/reassign_partitions. */
-  readonly finished?: Targets
+  readonly finished?: ReassignmentTargets
   /** The topics that allow unclean elections. Absent if all topics have the default of the brokers. */
   readonly uncleanTopics?: readonly TopicName[]
   /** The versions of the settings that it has read, for the topics whose settings have changed. */

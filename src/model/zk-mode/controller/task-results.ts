@@ -11,7 +11,7 @@ import { handleReadResult } from "./event-results.ts"
 import { continueWork } from "./next-work.ts"
 import { readResults } from "./read-results.ts"
 import { handleAssignmentWrite, handleReassignmentWrite } from "./reassignment-results.ts"
-import type { AlterPartitionRequest, Controller, ControllerTask, Transition } from "./state.ts"
+import type { ControllerTask, PartitionTransition, ReceivedAlterPartition, ZkController } from "./state.ts"
 import {
   keepUnsentRequests,
   leavesStoppingLeaderUninformed,
@@ -39,7 +39,7 @@ export function handleTaskResult(
     return true
   }
   if (task.kind === "comparing") {
-    const isDone = handleAlterPartitionRead(kafka, draft, me, task.asked as AlterPartitionRequest, results) === "done"
+    const isDone = handleAlterPartitionRead(kafka, draft, me, task.asked as ReceivedAlterPartition, results) === "done"
     if (isDone) continueWork(kafka, draft, me)
     return true
   }
@@ -49,10 +49,10 @@ export function handleTaskResult(
   }
   if (task.kind === "writing") handleStateWrites(kafka, draft, me, [...task.transitions], results)
   else if (task.kind === "altering") {
-    const isDone = handleAlterPartitionWrite(kafka, draft, me, task.asked as AlterPartitionRequest, results) === "done"
+    const isDone = handleAlterPartitionWrite(kafka, draft, me, task.asked as ReceivedAlterPartition, results) === "done"
     if (isDone) continueWork(kafka, draft, me)
   } else if (task.kind === "confirming") {
-    handleEpochCheck(kafka, draft, me, task.asked as AlterPartitionRequest)
+    handleEpochCheck(kafka, draft, me, task.asked as ReceivedAlterPartition)
     continueWork(kafka, draft, me)
   } else if (task.kind === "restoring") continueWork(kafka, draft, me)
   else if (task.kind === "listing") {
@@ -96,7 +96,7 @@ function handleStateWrites(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  transitions: readonly Draft<Transition>[],
+  transitions: readonly Draft<PartitionTransition>[],
   results: readonly Result[],
 ): void {
   const controller = draft.controllers[me]
@@ -134,10 +134,10 @@ function handleStateWrites(
  */
 function withoutRepeated(
   kafka: ZkKafka,
-  controller: Draft<Controller>,
-  refused: readonly Draft<Transition>[],
+  controller: Draft<ZkController>,
+  refused: readonly Draft<PartitionTransition>[],
 ): PartitionName[] {
-  const isNew = ({ expected }: Draft<Transition>) => !recognisesOwnCreation(kafka) && expected === null
+  const isNew = ({ expected }: Draft<PartitionTransition>) => !recognisesOwnCreation(kafka) && expected === null
   const given = refused.filter(isNew).map(({ partition }) => partition)
   if (given.length > 0) controller.notCreated = [...(controller.notCreated ?? []), ...given]
   return refused.filter((one) => !isNew(one)).map(({ partition }) => partition)
@@ -145,8 +145,8 @@ function withoutRepeated(
 
 /** The partitions whose ISR a broker leaves as a follower. */
 const partitionsLeftBy = (
-  { states }: Draft<Controller>,
-  transitions: readonly Draft<Transition>[],
+  { states }: Draft<ZkController>,
+  transitions: readonly Draft<PartitionTransition>[],
   broker: BrokerId | undefined,
 ): PartitionName[] =>
   transitions

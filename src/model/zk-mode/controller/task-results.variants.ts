@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
-import type { Controller, Transition } from "./state.ts"
+import type { PartitionTransition, ZkController } from "./state.ts"
 import { isElection } from "./transitions.ts"
 
 /**
@@ -21,8 +21,8 @@ export function keepUnsentRequests({ behaviour }: ZkKafka, draft: Draft<ClusterS
 /** Before KAFKA-1188 only the leader received the new state, if it stayed the leader. */
 export const partitionsForLeaderOnly = (
   { behaviour }: ZkKafka,
-  { states }: Draft<Controller>,
-  transitions: readonly Draft<Transition>[],
+  { states }: Draft<ZkController>,
+  transitions: readonly Draft<PartitionTransition>[],
 ): PartitionName[] =>
   behaviour.shrunkIsr === "toLeader"
     ? transitions

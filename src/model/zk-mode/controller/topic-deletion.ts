@@ -7,14 +7,14 @@ import type { ClusterState } from "../state.ts"
 import { liveBrokers, replicasOf } from "./context.ts"
 import { sendLeaderAndIsr, sendStopReplica, sendUpdateMetadata } from "./control-requests.ts"
 import { enqueue } from "./event-queue.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
 /** The brokers that have a replica of a topic. */
-export const hostsOf = (controller: Draft<Controller>, topic: TopicName): BrokerId[] =>
+export const hostsOf = (controller: Draft<ZkController>, topic: TopicName): BrokerId[] =>
   [...new Set(controller.topics[topic]?.assignment.flat() ?? [])].sort((a, b) => a - b)
 
-const hasReassignment = ({ reassignments }: Draft<Controller>, topic: TopicName): boolean =>
+const hasReassignment = ({ reassignments }: Draft<ZkController>, topic: TopicName): boolean =>
   Object.keys(reassignments).some((partition) => topicOf(partition) === topic)
 
 /**
@@ -92,7 +92,7 @@ export function handleReplicaDeletion(
  * Whether a broker hosts a replica of a partition that never had a state. Before KAFKA-6650 such a replica was never
  * counted as deleted.
  */
-const hostsStateless = (controller: Draft<Controller>, topic: TopicName, broker: BrokerId): boolean =>
+const hostsStateless = (controller: Draft<ZkController>, topic: TopicName, broker: BrokerId): boolean =>
   controller.topics[topic]?.assignment.some(
     (replicas, index) => replicas.includes(broker) && controller.states[partitionName(topic, index)] === undefined,
   ) ?? false

@@ -1,19 +1,19 @@
 import { expect, test } from "vitest"
-import { kafkaFrom } from "../../broker/config.ts"
+import { createKafka } from "../../broker/config.ts"
 import { kafkaConfig, type ZkKafka } from "../kafka.ts"
 import { isrInZooKeeper } from "../replica/change-isr.ts"
-import type { Controller, StoredPartition } from "./state.ts"
-import { neededTransitions } from "./transitions.ts"
+import type { StoredPartition, ZkController } from "./state.ts"
+import { planTransitions } from "./transitions.ts"
 
 const orders = { orders: { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2 } }
 const kafkaWith = (behaviour: Record<string, unknown> = {}): ZkKafka =>
-  kafkaFrom(kafkaConfig.parse({ topics: orders, ...behaviour }), isrInZooKeeper)
+  createKafka(kafkaConfig.parse({ topics: orders, ...behaviour }), isrInZooKeeper)
 const kafka = kafkaWith()
 
 const stored: StoredPartition = { leader: 1, leaderEpoch: 4, isr: [1, 2, 3], controllerEpoch: 2, version: 9 }
 
 /** A controller of epoch 2 that knows one partition of brokers 1, 2 and 3. */
-const controller = (live: readonly number[], state: StoredPartition | null): Controller => ({
+const controller = (live: readonly number[], state: StoredPartition | null): ZkController => ({
   epoch: 2,
   epochVersion: 2,
   queue: [],
@@ -29,14 +29,14 @@ const controller = (live: readonly number[], state: StoredPartition | null): Con
 })
 
 const next = (live: readonly number[], state: StoredPartition | null, behaviour: ZkKafka = kafka) =>
-  neededTransitions(behaviour, controller(live, state)).map((transition) => transition.next)
+  planTransitions(behaviour, controller(live, state)).map((transition) => transition.next)
 
 test("a partition whose replicas are all alive needs no change", () => {
   expect(next([1, 2, 3], stored)).toEqual([])
 })
 
 test("a new partition gets its first live replica as leader, in epoch 0, and a new node", () => {
-  expect(neededTransitions(kafka, controller([2, 3], null))).toEqual([
+  expect(planTransitions(kafka, controller([2, 3], null))).toEqual([
     { partition: "orders-0", next: { leader: 2, isr: [2, 3], leaderEpoch: 0, controllerEpoch: 2 }, expected: null },
   ])
 })
@@ -46,7 +46,7 @@ test("a new partition without live replicas waits", () => {
 })
 
 test("a dead leader is replaced in a new epoch, conditional on the version that was read", () => {
-  expect(neededTransitions(kafka, controller([2, 3], stored))).toEqual([
+  expect(planTransitions(kafka, controller([2, 3], stored))).toEqual([
     { partition: "orders-0", next: { leader: 2, isr: [2, 3], leaderEpoch: 5, controllerEpoch: 2 }, expected: 9 },
   ])
 })
@@ -74,7 +74,7 @@ test("with unclean election any live replica can lead, alone in the ISR", () => 
 
 test("brokers that are left alone stay in the ISR, and stay the leader if nobody can replace them", () => {
   const after = (live: readonly number[], leftAlone: readonly number[]) =>
-    neededTransitions(kafka, { ...controller(live, stored), leftAlone }).map((transition) => transition.next)
+    planTransitions(kafka, { ...controller(live, stored), leftAlone }).map((transition) => transition.next)
   expect(after([], [1, 2, 3])).toEqual([])
   expect(after([1, 3], [2])).toEqual([])
   expect(after([3], [2])).toMatchObject([{ leader: 3, isr: [3] }])
@@ -86,7 +86,7 @@ test("a state that a later controller has written stays the same", () => {
 })
 
 test("a topic that is being deleted gets no new leaders", () => {
-  expect(neededTransitions(kafka, { ...controller([2, 3], stored), deletions: { orders: null } })).toEqual([])
+  expect(planTransitions(kafka, { ...controller([2, 3], stored), deletions: { orders: null } })).toEqual([])
 })
 
 test("under wrong behaviour an election keeps the epoch, or a dead leader stays", () => {

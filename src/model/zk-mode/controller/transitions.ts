@@ -2,9 +2,9 @@ import { controlledShutdownElection, firstElection, offlineElection } from "../.
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
-import { isEligible, knownFor } from "./context.ts"
+import { isEligible, viewForPartition } from "./context.ts"
 import { electLeader } from "./elect-leader.ts"
-import type { Controller, StoredPartition, Transition } from "./state.ts"
+import type { PartitionTransition, StoredPartition, ZkController } from "./state.ts"
 import { isTracked } from "./untracked-replicas.ts"
 
 type LeaderAndIsr = Pick<StoredPartition, "leader" | "isr">
@@ -15,21 +15,21 @@ type LeaderAndIsr = Pick<StoredPartition, "leader" | "isr">
  * Partitions that a later controller has written are left alone (PartitionStateMachine,
  * ReplicaStateMachine.removeReplicasFromIsr).
  */
-export function neededTransitions(kafka: ZkKafka, controller: Controller): Transition[] {
+export function planTransitions(kafka: ZkKafka, controller: ZkController): PartitionTransition[] {
   return kafka.partitions.flatMap((partition) => {
     const topic = controller.topics[topicOf(partition)]
     const assignment = topic?.assignment[indexOf(partition)]
     if (!assignment || controller.deletions[topicOf(partition)] !== undefined) return []
-    return transition(kafka, knownFor(controller, partition), partition, assignment) ?? []
+    return planTransition(kafka, viewForPartition(controller, partition), partition, assignment) ?? []
   })
 }
 
-function transition(
+function planTransition(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   partition: PartitionName,
   assignment: readonly BrokerId[],
-): Transition | null {
+): PartitionTransition | null {
   const stored = controller.states[partition]
   if (!stored) {
     if (controller.notCreated?.includes(partition) || controller.unelected?.[partition]) return null
@@ -53,17 +53,17 @@ function transition(
 
 /** Whether a partition gets a leader or another one. All other transitions take replicas out of the ISR. */
 export const isElection = (
-  { states }: Pick<Controller, "states">,
+  { states }: Pick<ZkController, "states">,
   { partition, next }: { readonly partition: PartitionName; readonly next: LeaderAndIsr },
 ): boolean => next.leader !== null && next.leader !== states[partition]?.leader
 
 /** The state to store for a new leader and ISR. Every change by a controller raises the leader epoch. */
 export function stateInNewEpoch(
   kafka: ZkKafka,
-  controller: Pick<Controller, "epoch">,
+  controller: Pick<ZkController, "epoch">,
   stored: StoredPartition,
   after: LeaderAndIsr,
-): Transition["next"] {
+): PartitionTransition["next"] {
   const leaderEpoch = stored.leaderEpoch + (keepsLeaderEpoch(kafka) ? 0 : 1)
   return { leader: after.leader, isr: [...after.isr], leaderEpoch, controllerEpoch: controller.epoch }
 }
@@ -80,7 +80,7 @@ export function withoutReplicas({ leader, isr }: LeaderAndIsr, replicas: readonl
 /** The leader and ISR of a partition without the brokers that are dead or shutting down. */
 function nextLeaderAndIsr(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   partition: PartitionName,
   stored: StoredPartition,
   assignment: readonly BrokerId[],
@@ -111,7 +111,7 @@ function nextLeaderAndIsr(
  */
 function withoutDeadLeader(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   partition: PartitionName,
   stored: StoredPartition,
   assignment: readonly BrokerId[],
@@ -141,7 +141,7 @@ function withoutDeadLeader(
  * Whether a broker stays in the ISR without an election: it is alive, or it is a dead one that the controller leaves
  * alone.
  */
-const stays = (controller: Controller, partition: PartitionName, broker: BrokerId): boolean =>
+const stays = (controller: ZkController, partition: PartitionName, broker: BrokerId): boolean =>
   controller.live[broker] !== undefined ||
   controller.leftAlone?.includes(broker) === true ||
   !isTracked(controller, partition, broker)

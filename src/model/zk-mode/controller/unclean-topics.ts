@@ -4,14 +4,14 @@ import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import { allowsUncleanElection } from "../topic-settings.ts"
 import type { ReadResults } from "./read-results.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 import { resumeElections } from "./unelected.ts"
 
 /**
  * Takes over which topics allow unclean elections, if the event has read their settings. Any change of the settings of such a
  * topic starts its elections (KafkaController.processTopicUncleanLeaderElectionEnable).
  */
-export function updateSettings(kafka: ZkKafka, controller: Draft<Controller>, found: ReadResults): void {
+export function updateSettings(kafka: ZkKafka, controller: Draft<ZkController>, found: ReadResults): void {
   const nodeOf = (topic: string) => found.get(paths.topicConfig(topic))
   if (!kafka.topics.some(nodeOf)) return
   const byDefault = kafka.behaviour.uncleanElection === "on"

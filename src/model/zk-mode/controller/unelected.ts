@@ -1,19 +1,19 @@
 import type { Draft } from "immer"
 import type { PartitionName } from "../../broker/state.ts"
 import type { ZkKafka } from "../kafka.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 
 /**
  * The controller tries to elect missing leaders only at some events, and a reassignment is none of them
  * (PartitionStateMachine.triggerOnlinePartitionStateChange).
  */
 
-type PartitionState = NonNullable<Controller["unelected"]>[PartitionName]
+type PartitionState = NonNullable<ZkController["unelected"]>[PartitionName]
 
 /** A reassignment has changed a partition that has no leader now. Its election waits. */
 export function postponeElection(
   kafka: ZkKafka,
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   state: PartitionState,
 ): void {
@@ -22,7 +22,7 @@ export function postponeElection(
 
 /** Ends the wait of some partitions. Without a condition it ends that of all, as the failure of a replica does. */
 export function resumeElections(
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   isDue: (partition: PartitionName, state: PartitionState) => boolean = () => true,
 ): void {
   if (!controller.unelected) return

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { Controller } from "./state.ts"
+import type { ZkController } from "./state.ts"
 
 /**
  * An added replica enters Kafka's ReplicaStateMachine only if its reassignment has to wait. It need not wait for a broker that a
@@ -9,14 +9,14 @@ import type { Controller } from "./state.ts"
  */
 
 export const isTracked = (
-  { untracked }: Pick<Controller, "untracked">,
+  { untracked }: Pick<ZkController, "untracked">,
   partition: PartitionName,
   broker: BrokerId,
 ): boolean => untracked?.[partition]?.includes(broker) !== true
 
 /** Notes whether the state machine has some replicas of a partition. */
 export function setTracked(
-  controller: Draft<Controller>,
+  controller: Draft<ZkController>,
   partition: PartitionName,
   brokers: readonly BrokerId[],
   areTracked: boolean,

@@ -5,41 +5,41 @@ import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import { withAssignment } from "./assignments.ts"
 import type {
-  AlterPartitionRequest,
-  Controller,
   ControllerEvent,
   ControllerTask,
-  Targets,
-  Transition,
+  PartitionTransition,
+  ReassignmentTargets,
+  ReceivedAlterPartition,
+  ZkController,
 } from "./state.ts"
 
 /** The operations that a task sends to ZooKeeper. */
-export function operationsOf(kafka: ZkKafka, controller: Controller, task: ControllerTask): readonly Operation[] {
-  if (task.kind === "reading") return reads(kafka, task.event, task.partitions)
+export function buildOperations(kafka: ZkKafka, controller: ZkController, task: ControllerTask): readonly Operation[] {
+  if (task.kind === "reading") return buildReads(kafka, task.event, task.partitions)
   if (task.kind === "writing")
-    return task.transitions.map((transition) => fenced(kafka, controller, stateWrites(transition)))
+    return task.transitions.map((transition) => fenceWrites(kafka, controller, stateWrites(transition)))
   if (task.kind === "restoring")
-    return task.topics.map((topic) => fenced(kafka, controller, topicRestoration(controller, topic)))
-  if (task.kind === "reassigning") return [fenced(kafka, controller, stateWrites(task.transition))]
-  if (task.kind === "assigning") return [fenced(kafka, controller, assignmentWrites(controller, task))]
-  if (task.kind === "listing") return [fenced(kafka, controller, [requestsWrite(task.remaining)])]
+    return task.topics.map((topic) => fenceWrites(kafka, controller, topicRestoration(controller, topic)))
+  if (task.kind === "reassigning") return [fenceWrites(kafka, controller, stateWrites(task.transition))]
+  if (task.kind === "assigning") return [fenceWrites(kafka, controller, assignmentWrites(controller, task))]
+  if (task.kind === "listing") return [fenceWrites(kafka, controller, [requestsWrite(task.remaining)])]
   if (task.kind === "altering")
-    return [fenced(kafka, controller, [isrWrite(controller, task.asked), ...memberChecks(controller, task.asked)])]
-  if (task.kind === "confirming") return [fenced(kafka, controller, [])]
+    return [fenceWrites(kafka, controller, [isrWrite(controller, task.asked), ...memberChecks(controller, task.asked)])]
+  if (task.kind === "confirming") return [fenceWrites(kafka, controller, [])]
   if (task.kind === "comparing") return [{ op: "getData", path: paths.state(task.asked.partition) }]
-  return [fenced(kafka, controller, topicRemoval(controller, task.topic))]
+  return [fenceWrites(kafka, controller, topicRemoval(controller, task.topic))]
 }
 
 /**
  * Writes of the controller succeed together or not at all, and only if no other controller has been elected since
  * (KAFKA-6082).
  */
-function fenced(kafka: ZkKafka, controller: Controller, writes: readonly Write[]): Operation {
+function fenceWrites(kafka: ZkKafka, controller: ZkController, writes: readonly Write[]): Operation {
   const fence: Write = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
   return { op: "multi", operations: writesUnfenced(kafka) ? writes : [fence, ...writes] }
 }
 
-function stateWrites({ partition, next, expected }: Transition): Write[] {
+function stateWrites({ partition, next, expected }: PartitionTransition): Write[] {
   const data = { ...next, isr: [...next.isr] }
   if (expected !== null) return [{ op: "setData", path: paths.state(partition), data, version: expected }]
   return [
@@ -49,7 +49,7 @@ function stateWrites({ partition, next, expected }: Transition): Write[] {
 }
 
 /** Overwrites the assignment of a topic with the one that the controller knows. */
-function topicRestoration(controller: Controller, topic: TopicName): Write[] {
+function topicRestoration(controller: ZkController, topic: TopicName): Write[] {
   const known = controller.topics[topic]
   if (known === undefined) return []
   const { version: _, ...node } = known
@@ -61,7 +61,7 @@ function topicRestoration(controller: Controller, topic: TopicName): Write[] {
  * controller knows them, whatever the version of the node (KafkaController.updateReplicaAssignmentForPartition).
  */
 function assignmentWrites(
-  controller: Controller,
+  controller: ZkController,
   { partition, assignment }: Extract<ControllerTask, { kind: "assigning" }>,
 ): Write[] {
   const topic = controller.topics[topicOf(partition)]
@@ -71,13 +71,13 @@ function assignmentWrites(
 }
 
 /** Stores the remaining requests for reassignments, whatever a tool has written since the controller read them. */
-const requestsWrite = (remaining: Targets): Write =>
+const requestsWrite = (remaining: ReassignmentTargets): Write =>
   Object.keys(remaining).length === 0
     ? { op: "delete", path: paths.reassignments, version: -1 }
     : { op: "setData", path: paths.reassignments, data: remaining, version: -1 }
 
 /** Stores a new ISR, conditional on the version that the leader knows. */
-function isrWrite({ epoch }: Controller, { broker, partition, change }: AlterPartitionRequest): Write {
+function isrWrite({ epoch }: ZkController, { broker, partition, change }: ReceivedAlterPartition): Write {
   const { leaderEpoch, partitionEpoch, isr } = change
   const data = { leader: broker, leaderEpoch, isr: [...isr], controllerEpoch: epoch }
   return { op: "setData", path: paths.state(partition), data, version: partitionEpoch }
@@ -88,7 +88,7 @@ function isrWrite({ epoch }: Controller, { broker, partition, change }: AlterPar
  * stores the ISR. The controller's own comparison is not enough, because it learns of restarts late. These checks come after the
  * write, so that a repeated write fails by its version.
  */
-function memberChecks({ states }: Controller, { partition, change }: AlterPartitionRequest): Write[] {
+function memberChecks({ states }: ZkController, { partition, change }: ReceivedAlterPartition): Write[] {
   return change.isr.flatMap((member): Write[] => {
     const czxid = change.brokerEpochs?.[member]
     if (czxid === undefined || states[partition]?.isr.includes(member)) return []
@@ -100,7 +100,7 @@ function memberChecks({ states }: Controller, { partition, change }: AlterPartit
  * Removes a topic, its configuration, and the request to delete it. The removal is recursive (KafkaZkClient.deleteTopicZNode),
  * so it includes states that the controller has created without knowing it.
  */
-function topicRemoval(controller: Controller, topic: TopicName): Write[] {
+function topicRemoval(controller: ZkController, topic: TopicName): Write[] {
   const assignment = controller.topics[topic]?.assignment ?? []
   const partitions = assignment
     .map((_, index) => partitionName(topic, index))
@@ -114,7 +114,7 @@ function topicRemoval(controller: Controller, topic: TopicName): Write[] {
 }
 
 /** What the controller reads for an event. Each read also sets a watch, so that no later change is missed. */
-function reads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
+function buildReads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
   const brokers: Operation[] = [
     { op: "getChildren", path: paths.brokerIds, watch: true },
     ...kafka.brokers.map((broker): Operation => ({ op: "getData", path: paths.brokerId(broker) })),

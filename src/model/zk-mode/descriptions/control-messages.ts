@@ -1,33 +1,33 @@
 import type { Happening, Message, Step, Where } from "../../../engine/index.ts"
-import { refusals } from "../../broker/descriptions/deliveries.ts"
+import { describeRejections } from "../../broker/descriptions/deliveries.ts"
 import {
   asController,
-  controllerMessages,
-  type IsTold,
-  leaderText,
+  describeControllerMessages,
+  formatLeader,
   messageName,
-  toldBy,
+  newPartitionFilter,
+  type PartitionFilter,
 } from "../../broker/descriptions/messages.ts"
-import { storedIn } from "../../broker/descriptions/stored.ts"
+import { findStoredPartition } from "../../broker/descriptions/stored.ts"
 import { type BrokerId, brokerProcess, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
-import { messagesIn } from "../../network/descriptions.ts"
+import { describeMessages } from "../../network/descriptions.ts"
 import { linkName } from "../../network/state.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import type { ControlMessage } from "../messages.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
 /** The messages between controllers and brokers. */
-export function controlMessages(state: ClusterState, where: Where): readonly Message[] {
-  const isTold = toldBy(state, where)
+export function describeControlMessages(state: ClusterState, where: Where): readonly Message[] {
+  const isShown = newPartitionFilter(state, where)
   return [
-    ...controllerMessages(state.controllerRequestChannels, isTold),
-    ...messagesIn(state.controlChannels, (message, { from, to }) => {
+    ...describeControllerMessages(state.controllerRequestChannels, isShown),
+    ...describeMessages(state.controlChannels, (message, { from, to }) => {
       const name = messageName(message)
       if (message.kind === "StopReplicaResponse") return { from, to: asController(to), name }
-      const content = contentOf(message, isTold)
-      const isRoutine = !bringsNews(state, message, Number(to.split(" ")[1]))
+      const content = formatContent(message, isShown)
+      const isRoutine = !changesRole(state, message, Number(to.split(" ")[1]))
       return content === ""
         ? undefined
         : { from: asController(from), to, name, content, ...(isRoutine && { isRoutine }) }
@@ -36,7 +36,7 @@ export function controlMessages(state: ClusterState, where: Where): readonly Mes
 }
 
 /** Whether a request would change the role of a running broker. */
-function bringsNews(state: ClusterState, message: ControlMessage, broker: BrokerId): boolean {
+function changesRole(state: ClusterState, message: ControlMessage, broker: BrokerId): boolean {
   if (!isUp(state, broker) || message.kind === "UpdateMetadata") return false
   if (message.kind !== "LeaderAndIsr") return true
   return message.partitions.some(
@@ -44,56 +44,68 @@ function bringsNews(state: ClusterState, message: ControlMessage, broker: Broker
   )
 }
 
-function contentOf(message: Exclude<ControlMessage, { kind: "StopReplicaResponse" }>, isTold: IsTold): string {
+function formatContent(
+  message: Exclude<ControlMessage, { kind: "StopReplicaResponse" }>,
+  isShown: PartitionFilter,
+): string {
   if (message.kind === "UpdateMetadata") return `brokers ${message.brokers}`
   return message.partitions
-    .filter(({ partition }) => isTold(partition))
+    .filter(({ partition }) => isShown(partition))
     .map((one) =>
       "leader" in one
-        ? leaderText(one.leader, one.leaderEpoch)
+        ? formatLeader(one.leader, one.leaderEpoch)
         : `${one.deletePartition ? "delete" : "stop"} ${one.partition}`,
     )
     .join("; ")
 }
 
 /** The requests that a controller rejects, and those that a broker does not obey. */
-export const controlNews = (
+export const describeControlRequests = (
   before: ClusterState,
   after: ClusterState,
   step: Step,
   where: Where,
 ): readonly Happening[] => [
-  ...refusals(before.controllerRequestChannels, after.controllerRequestChannels, toldBy(after, where)),
+  ...describeRejections(
+    before.controllerRequestChannels,
+    after.controllerRequestChannels,
+    newPartitionFilter(after, where),
+  ),
   ...(["HandleLeaderAndIsr", "HandleStopReplica"].includes(step.action)
-    ? ignored(before, after, step, toldBy(after, where))
+    ? describeIgnored(before, after, step, newPartitionFilter(after, where))
     : []),
 ]
 
-function ignored(before: ClusterState, after: ClusterState, { choice }: Step, isTold: IsTold): readonly Happening[] {
+function describeIgnored(
+  before: ClusterState,
+  after: ClusterState,
+  { choice }: Step,
+  isShown: PartitionFilter,
+): readonly Happening[] {
   const { broker, controller } = choice as { readonly broker: BrokerId; readonly controller: BrokerId }
   const message = before.controlChannels[linkName(brokerProcess(controller), brokerProcess(broker))]?.[0]
   if (message?.kind !== "LeaderAndIsr" && message?.kind !== "StopReplica") return []
   const isIgnored = message.partitions.some((one) => {
     const replica = after.replicas[replicaName(broker, one.partition)]
-    if (!isTold(one.partition)) return false
+    if (!isShown(one.partition)) return false
     if (!("leader" in one)) return replica && (one.deletePartition || replica.leadership || replica.fetcher)
     const isKnown =
       replica?.leaderEpoch === one.leaderEpoch && replica.leader === one.leader && replica.topicId === one.topicId
-    const isCurrent = storedIn(metadataInZooKeeper(after), one.partition)?.leaderEpoch === one.leaderEpoch
+    const isCurrent = findStoredPartition(metadataInZooKeeper(after), one.partition)?.leaderEpoch === one.leaderEpoch
     return one.leader !== null && one.replicas.includes(broker) && isCurrent && !isKnown
   })
   return isIgnored
     ? [
         {
           who: `broker ${broker}`,
-          does: `ignores ${message.kind} (${contentOf(message, isTold)})${excuse(before, message, broker)}`,
+          does: `ignores ${message.kind} (${formatContent(message, isShown)})${explainIgnored(before, message, broker)}`,
         },
       ]
     : []
 }
 
 /** Why a broker has ignored a request, as a clause. Empty if no reason is known. */
-function excuse(
+function explainIgnored(
   state: ClusterState,
   message: Extract<ControlMessage, { kind: "LeaderAndIsr" | "StopReplica" }>,
   broker: BrokerId,
@@ -103,7 +115,7 @@ function excuse(
   const hasUnknownLeader = message.partitions.some(
     (one) => "leader" in one && one.leader !== broker && !alive.includes(one.leader ?? 0),
   )
-  const [reason = ""] = those(
+  const [reason = ""] = selectWhere(
     [message.controllerEpoch < controllerEpoch, ", which comes from an earlier controller"],
     [message.brokerEpoch !== brokerEpoch, ", whose broker epoch differs from its own"],
     [hasUnknownLeader, ", whose leader it does not know to be alive"],

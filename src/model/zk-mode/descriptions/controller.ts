@@ -3,9 +3,9 @@ import { brokerIds } from "../../broker/descriptions/focus.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { linkName } from "../../network/state.ts"
-import { those } from "../../story-parts.ts"
+import { selectWhere } from "../../story-parts.ts"
 import { authoritativeTree } from "../../zookeeper/index.ts"
-import type { Controller, FailingPoint, StoredTopic } from "../controller/state.ts"
+import type { FailingPoint, StoredTopic, ZkController } from "../controller/state.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -17,18 +17,26 @@ export function controllerColumn(state: ClusterState): Summary {
   return { controller: `${elected ?? "none"}${others.length > 0 ? ` (and ${others})` : ""}` }
 }
 
-const takesOffice = "starts to act as the controller"
+const becomesController = "starts to act as the controller"
 
 /** Which brokers came and went, who was elected controller, and what each controller makes of it. */
-export const controllerNews = (before: ClusterState, after: ClusterState, { action }: Step): readonly Happening[] => [
-  ...nodeNews(before, after, /^(Expire|FailToRenewSession|FailToResign)/.test(action)),
-  ...droppedIds(before, after),
+export const describeControllers = (
+  before: ClusterState,
+  after: ClusterState,
+  { action }: Step,
+): readonly Happening[] => [
+  ...describeNodes(before, after, /^(Expire|FailToRenewSession|FailToResign)/.test(action)),
+  ...describeDroppedIds(before, after),
   ...brokerIds(after).flatMap((id) => {
     const was = before.controllers[id]
     const is = after.controllers[id]
     if (was === is || !isUp(after, id)) return []
-    if (!was) return those([is, { who: `broker ${id}`, does: takesOffice }])
-    return (is ? [...ownNews(was, is), ...overlooked(was, is, after, id)] : [resignation(after, id)]).map((does) => ({
+    if (!was) return selectWhere([is, { who: `broker ${id}`, does: becomesController }])
+    return (
+      is
+        ? [...describeControllerState(was, is), ...describeMissedRestarts(was, is, after, id)]
+        : [describeResignation(after, id)]
+    ).map((does) => ({
       who: `controller ${id}`,
       does,
     }))
@@ -36,7 +44,7 @@ export const controllerNews = (before: ClusterState, after: ClusterState, { acti
 ]
 
 /** The changes of broker registrations and of /controller. A session expiry implies the lost registration, so that is omitted. */
-function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean): readonly Happening[] {
+function describeNodes(before: ClusterState, after: ClusterState, isExpiry: boolean): readonly Happening[] {
   const old = metadataInZooKeeper(before)
   const now = metadataInZooKeeper(after)
   const registrations = brokerIds(after)
@@ -47,7 +55,7 @@ function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean):
       if (!isExpiry) return [{ who, does: "is no longer registered" }]
       const isEarlier =
         isUp(before, id) && before.brokers[id]?.registeredSession !== before.zkClients[brokerProcess(id)]?.session
-      return those([
+      return selectWhere([
         isEarlier,
         { who, does: "loses the registration of its earlier session", implies: [`${who} loses its session`] },
       ])
@@ -67,12 +75,12 @@ function nodeNews(before: ClusterState, after: ClusterState, isExpiry: boolean):
   const does = `is elected controller of epoch ${now.controllerEpoch}`
   return [
     ...registrations,
-    { who: `broker ${is.broker}`, does, isTurn: true, implies: [`broker ${is.broker} ${takesOffice}`] },
+    { who: `broker ${is.broker}`, does, isTurn: true, implies: [`broker ${is.broker} ${becomesController}`] },
   ]
 }
 
 /** The topics whose node a tool has written without their id. */
-function droppedIds(before: ClusterState, after: ClusterState): readonly Happening[] {
+function describeDroppedIds(before: ClusterState, after: ClusterState): readonly Happening[] {
   const lacksId = (state: ClusterState, topic: string): boolean =>
     (authoritativeTree(state).nodes[paths.topic(topic)]?.data as StoredTopic | undefined)?.hasNoId === true
   return Object.keys(metadataInZooKeeper(after).topics)
@@ -81,9 +89,9 @@ function droppedIds(before: ClusterState, after: ClusterState): readonly Happeni
 }
 
 /** The restarts that a controller has read without bringing the broker online again. */
-function overlooked(
-  was: Controller,
-  is: Controller,
+function describeMissedRestarts(
+  was: ZkController,
+  is: ZkController,
   { controlChannels }: ClusterState,
   me: BrokerId,
 ): readonly string[] {
@@ -95,7 +103,7 @@ function overlooked(
     .map((id) => `finds broker ${id} registered as before, and overlooks its restart`)
 }
 
-function resignation({ brokers }: ClusterState, id: BrokerId): string {
+function describeResignation({ brokers }: ClusterState, id: BrokerId): string {
   const { remembered = {}, hasUnsentRequests } = brokers[id] ?? {}
   if (hasUnsentRequests) return "resigns with requests that it has prepared and not sent"
   return Object.keys(remembered).length > 0 ? "resigns, but keeps its reassignments in memory" : "resigns"
@@ -109,12 +117,12 @@ const failingPoints: Readonly<Record<FailingPoint, string>> = {
   reassignment: "the start of a reassignment",
 }
 
-function ownNews(was: Controller, is: Controller): readonly string[] {
+function describeControllerState(was: ZkController, is: ZkController): readonly string[] {
   const added = (old: readonly BrokerId[], now: readonly BrokerId[]) => now.filter((id) => !old.includes(id))
   const { failsAt } = was
   return [
-    ...those([is.isReplaced && !was.isReplaced, "sees another controller and continues anyway"]),
-    ...those([is.epoch !== was.epoch, `adopts controller epoch ${is.epoch}`]),
+    ...selectWhere([is.isReplaced && !was.isReplaced, "sees another controller and continues anyway"]),
+    ...selectWhere([is.epoch !== was.epoch, `adopts controller epoch ${is.epoch}`]),
     ...(failsAt && !is.failsAt ? [`hits an unexpected error and drops ${failingPoints[failsAt]}`] : []),
     ...added(was.shuttingDown, is.shuttingDown).map((id) => `marks broker ${id} as shutting down`),
   ]

@@ -1,11 +1,11 @@
-import type { Places } from "../../broker/descriptions/places.ts"
-import type { Deeds } from "../../story-parts.ts"
+import type { ViolationTemplates } from "../../broker/descriptions/places.ts"
+import type { ActionDescriptions } from "../../story-parts.ts"
 
 const broker = "broker {broker}"
 const controller = "controller {controller}"
 
 /** What happens only with ZooKeeper. */
-export const deeds: Deeds = {
+export const actionDescriptions: ActionDescriptions = {
   CrashWhileLoadingLogs: [broker, "starts, and crashes while it loads its logs"],
   DeleteUndatedSegment: [broker, "deletes a segment whose timestamp reads as 0"],
   BeginLogCreation: [broker, "reads the settings for a new log"],
@@ -27,7 +27,7 @@ export const deeds: Deeds = {
 }
 
 /** Where the properties about the controller and its nodes are violated. */
-export const places: Places = {
+export const violationTemplates: ViolationTemplates = {
   "one-controller-acts": [
     "Brokers {brokers} both act as the controller of epoch {controllerEpoch}.",
     "The controller of epoch {writtenInControllerEpoch} has changed {partition}, although epoch {currentControllerEpoch} has begun.",

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import type { Broker, BrokerId, DataPlane } from "../../broker/state.ts"
+import type { BrokerId, BrokerState, DataPlane } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ControlMessage } from "../messages.ts"
 
@@ -28,7 +28,7 @@ export function acceptsRequest(
 /** The request may name a later registration than the broker knows, because the controller can learn of it first. */
 function isRefused(
   behaviour: ZkBehaviour,
-  { controllerEpoch }: Pick<Broker, "controllerEpoch">,
+  { controllerEpoch }: Pick<BrokerState, "controllerEpoch">,
   brokerEpoch: number,
   request: ControlRequest,
 ): boolean {

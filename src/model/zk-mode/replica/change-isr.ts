@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
-import { isrChange } from "../../broker/replica/isr-change.ts"
+import { buildIsrChange } from "../../broker/replica/isr-change.ts"
 import type { StoredIsr } from "../../broker/replica/stored-isr.ts"
 import type { BrokerId, Leadership, PartitionName } from "../../broker/state.ts"
 import { canRequest } from "../../zookeeper/index.ts"
@@ -64,5 +64,5 @@ function changeIsr(
   if (!replica?.leadership) return
   replica.leadership.pending = { isr: [...isr] }
   if (writesIsrItself(kafka)) writeIsr(kafka, draft, broker, partition, isr)
-  else submitIsrChange(draft, broker, partition, isrChange(kafka, draft, broker, replica, isr))
+  else submitIsrChange(draft, broker, partition, buildIsrChange(kafka, draft, broker, replica, isr))
 }

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
-import { advance } from "../../broker/replica/high-watermark.ts"
+import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { isSameIsr } from "../../broker/replica/isr-change.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
@@ -67,7 +67,7 @@ export function handleIsrWrite(
     replica.partitionEpoch = stored.version ?? replica.partitionEpoch
   }
   leadership.pending = null
-  advance(kafka, draft, broker, partition)
+  advanceHighWatermark(kafka, draft, broker, partition)
 }
 
 /** Before KIP-497 leaders wrote ISRs to ZooKeeper themselves. */

@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import { replicaName } from "../../broker/names.ts"
 import { abandonFetches } from "../../broker/replica/abandoned-fetches.ts"
-import { refuseWaiting } from "../../broker/replica/acknowledgements.ts"
-import { restarted } from "../../broker/replica/log.ts"
+import { rejectWaitingProduces } from "../../broker/replica/acknowledgements.ts"
+import { resetAfterRestart } from "../../broker/replica/log.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../../broker/state.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { epochDuringDelete, type StopReplica } from "../messages.ts"
@@ -24,10 +24,11 @@ export function stopReplicas(
     if (!replica || replica.isOffline || !isAccepted(kafka.behaviour, replica, leaderEpoch)) continue
     if (!deletePartition) replica.fetcher = null
     else {
-      if (replica.leadership?.waiting.length && !leavesProducersWaiting(kafka)) refuseWaiting(draft, broker, partition)
+      if (replica.leadership?.waiting.length && !leavesProducersWaiting(kafka))
+        rejectWaitingProduces(draft, broker, partition)
       const isDeleted = !keepsLog(kafka)
       if (isDeleted) deleted.push({ partition, topicId: replica.topicId })
-      draft.replicas[name] = isDeleted ? null : (restarted(replica as Replica) as Draft<Replica>)
+      draft.replicas[name] = isDeleted ? null : (resetAfterRestart(replica as Replica) as Draft<Replica>)
     }
   }
   for (const replica of deleted) abandonFetches(kafka, draft, { broker, ...replica })

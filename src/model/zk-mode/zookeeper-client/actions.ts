@@ -55,7 +55,7 @@ export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Acti
       "kafka.session-renewal",
       "kafka.interrupted-resignation",
     ],
-    choices: brokers.flatMap((broker) => rotated(ids, broker - 1).map((server) => ({ broker, server }))),
+    choices: brokers.flatMap((broker) => rotate(ids, broker - 1).map((server) => ({ broker, server }))),
     guard: (state, { broker, server }) => canConnect(state, brokerProcess(broker), server, ensemble.behaviour),
     effect: (draft, { broker, server }) => connect(draft, brokerProcess(broker), server),
   })
@@ -137,7 +137,7 @@ export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Acti
 }
 
 /** Each broker tries another server first, as clients do that shuffle their list of servers. */
-const rotated = (servers: readonly number[], by: number): number[] =>
+const rotate = (servers: readonly number[], by: number): number[] =>
   servers.map((_, index) => servers[(index + by) % servers.length] as number)
 
 /**

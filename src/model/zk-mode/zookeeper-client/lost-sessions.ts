@@ -8,14 +8,14 @@ import { resign } from "../controller/controller-election.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 
-type Refusal = { readonly broker: BrokerId; readonly connection: "lost" | "kept" }
+type AuthenticationFailure = { readonly broker: BrokerId; readonly connection: "lost" | "kept" }
 
 /**
  * ZooKeeper rejects the authentication of a broker. If that ends the connection, the broker gives up its session, and ZooKeeper
  * keeps it. An ensemble that also takes clients without authentication may keep the connection.
  */
 const failAuthentication = (kafka: ZkKafka): Action<ClusterState> =>
-  action<ClusterState, Refusal>("FailAuthentication", {
+  action<ClusterState, AuthenticationFailure>("FailAuthentication", {
     kind: "fault",
     spends: "authenticationFailures",
     cites: ["kafka.authentication-failure", "zookeeper.session-expiry"],

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { brokerProcess, replicaName } from "../../broker/names.ts"
-import { advance } from "../../broker/replica/high-watermark.ts"
+import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { type Result, request } from "../../zookeeper/index.ts"
@@ -175,7 +175,7 @@ export function handleTopicConfigs(
   }
   refreshLogSettings(kafka, draft, id)
   if (commitsAtLowerMinIsr(kafka.behaviour))
-    for (const partition of kafka.partitions) advance(kafka, draft, id, partition)
+    for (const partition of kafka.partitions) advanceHighWatermark(kafka, draft, id, partition)
   const isUnclean = results.some((result) => result.ok && allowsUncleanElection(result))
   if (isUnclean && !delaysUncleanElection(kafka)) enqueue(kafka, draft, id, "uncleanElections")
 }

@@ -1,5 +1,5 @@
 import { invariant } from "../../../support/errors.ts"
-import { arriving, receive as receiveMessage, send } from "../../network/channels.ts"
+import { peekMessage, receive as receiveMessage, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { isRead, type Operation, type Result } from "../data/operations.ts"
 import type { Zxid } from "../data/zxid.ts"
@@ -52,7 +52,7 @@ export function request(
 export function hasIncoming(state: ZooKeeperView, name: ProcessName): boolean {
   const client = state.zkClients[name]
   if (!client || client.server === null) return false
-  return arriving(state.zkChannels, state.links, serverProcess(client.server), name) !== undefined
+  return peekMessage(state.zkChannels, state.links, serverProcess(client.server), name) !== undefined
 }
 
 /** Receives the next response or event and updates what the client remembers. */

@@ -1,12 +1,12 @@
 import type { Happening } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
+import { formatProcess } from "../../network/descriptions.ts"
 import type { ZkClient } from "../state.ts"
 import { type Scene, when } from "./words.ts"
 
 /** To which server each client connects, and what it believes. */
 export const clientNews = ({ before, after, called }: Scene): readonly Happening[] =>
   Object.entries(after.zkClients).flatMap(([name, is]) =>
-    newsOf(before.zkClients[name] ?? is, is, called).map((does) => ({ who: processText(name), does })),
+    newsOf(before.zkClients[name] ?? is, is, called).map((does) => ({ who: formatProcess(name), does })),
   )
 
 function newsOf(was: ZkClient, is: ZkClient, called: string): readonly string[] {

@@ -1,5 +1,5 @@
 import type { Summary, Where } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
+import { formatProcess } from "../../network/descriptions.ts"
 import { counterOf, epochOf } from "../data/zxid.ts"
 import { lastLogged } from "../servers.ts"
 import type { Server, ZkClient, ZooKeeperState } from "../state.ts"
@@ -29,7 +29,7 @@ export function allColumns(state: ZooKeeperState, called: string, { client, clie
   return Object.fromEntries([
     ...Object.entries(state.zkClients)
       .filter(([name]) => named.includes(name))
-      .map(([name, one]) => [processText(name), clientText(one)]),
+      .map(([name, one]) => [formatProcess(name), clientText(one)]),
     ...Object.entries(state.servers).map(([id, server]) => [
       `${called} ${id}`,
       `${roleText(state, Number(id))} ${dataText(server)}`,

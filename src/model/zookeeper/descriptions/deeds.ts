@@ -1,6 +1,6 @@
 import type { Happening } from "../../../engine/index.ts"
-import { restartsWith } from "../../member-lists.ts"
-import { networkDeeds, processText } from "../../network/descriptions.ts"
+import { describeRestartWithMembers } from "../../member-lists.ts"
+import { formatProcess, networkDescriptions } from "../../network/descriptions.ts"
 import { renamed, type Scene } from "./words.ts"
 
 type Choice = Readonly<Record<string, unknown>>
@@ -48,15 +48,16 @@ const ofClients: Readonly<Record<string, (choice: Choice) => string>> = {
 /** What a person, a client or a fault did in a step. */
 export function deedOf({ after, step: { action, choice }, called }: Scene): readonly Happening[] {
   const chosen = choice as Choice
-  const network = networkDeeds[action]
+  const network = networkDescriptions[action]
   if (network !== undefined) return [inEnsemble(network(chosen), called)]
-  if (action === "RestartServerWithMembers") return [{ who: `${called} ${chosen.server}`, does: restartsWith(chosen) }]
+  if (action === "RestartServerWithMembers")
+    return [{ who: `${called} ${chosen.server}`, does: describeRestartWithMembers(chosen) }]
   if (action === "RestartServer" && after.servers[Number(chosen.server)]?.up === false)
     return [{ who: `${called} ${chosen.server}`, does: "checks its disk and refuses to start" }]
   const server = ofServers[action] ?? ofVotes[action]?.(`${called} ${chosen.other}`)
   if (server !== undefined) return [{ who: `${called} ${chosen.server}`, does: server }]
   const client = ofClients[action]
-  return client === undefined ? [] : [{ who: processText(String(chosen.client)), does: client(chosen) }]
+  return client === undefined ? [] : [{ who: formatProcess(String(chosen.client)), does: client(chosen) }]
 }
 
 /** A link and its ends, named as this timeline names its servers. */

@@ -1,4 +1,4 @@
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import { holds, lastLogged } from "../servers.ts"
 import type { ZooKeeperState } from "../state.ts"
@@ -42,7 +42,7 @@ export function snapshotNews({ before, after }: Scene, id: number): readonly str
   const { serialisation, newerSnapshot, withoutSnapshot } = peer
   if (serialisation !== null && peerWas?.serialisation === null) {
     const paths = Object.keys(serialisation.nodes)
-    const written = paths.length === 0 ? "" : `, pausing after ${listed(paths)}`
+    const written = paths.length === 0 ? "" : `, pausing after ${joinWithAnd(paths)}`
     return [`begins a snapshot that claims ${zxidText(serialisation.zxid)}${written}`]
   }
   if (peerWas?.serialisation && serialisation === null && peer.phase === "broadcast")

@@ -1,7 +1,7 @@
 import { sameData } from "../../../engine/data.ts"
 import { connected } from "../../network/channels.ts"
 import { linkName } from "../../network/state.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Notification } from "../peer/messages.ts"
 import type { Election, Vote } from "../peer/state.ts"
 import { areEnough } from "../quorums.ts"
@@ -57,7 +57,7 @@ function electedText({ before, after, step, called }: Scene, id: number): string
     return `becomes the leader in round ${result?.round} with ${votesText(votes, id, called)}`
   }
   const rivals = (voters ?? []).filter((voter) => voter !== id).map((voter) => voteText(rankOf(before, voter), called))
-  return `wins the election with ${rankText(rankOf(before, id))} ${rivals.length === 0 ? "alone" : `against ${listed(rivals)}`}`
+  return `wins the election with ${rankText(rankOf(before, id))} ${rivals.length === 0 ? "alone" : `against ${joinWithAnd(rivals)}`}`
 }
 
 /** A server's vote for itself. */

@@ -1,6 +1,6 @@
 import type { Message } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
-import { listed } from "../../story-parts.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Result } from "../data/operations.ts"
 import { counterOf, epochOf } from "../data/zxid.ts"
 import type { ZkMessage } from "../messages.ts"
@@ -47,7 +47,7 @@ export function packetWording(packet: QuorumPacket): Wording {
     case "REQUEST":
     case "SYNC":
     case "REVALIDATE":
-      return { name, content: `for ${processText(packet.client)}` }
+      return { name, content: `for ${formatProcess(packet.client)}` }
     default:
       return { name }
   }
@@ -71,7 +71,7 @@ export function sessionWording(message: ZkMessage): Wording {
     case "ConnectResponse":
       return { name: "connect response", content: `session ${zxidText(message.session)}` }
     case "Request":
-      return { name: "request", content: listed(message.operations.map(({ op }) => op)) }
+      return { name: "request", content: joinWithAnd(message.operations.map(({ op }) => op)) }
     case "Response":
       return {
         name: "response",

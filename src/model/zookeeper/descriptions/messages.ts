@@ -1,6 +1,6 @@
 import type { Happening, Message } from "../../../engine/index.ts"
-import { messagesIn } from "../../network/descriptions.ts"
-import { ends, type LinkName, linkName } from "../../network/state.ts"
+import { describeMessages } from "../../network/descriptions.ts"
+import { type LinkName, linkName, splitLink } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
 import { packetActions } from "../peer/actions/names.ts"
 import type { QuorumPacket } from "../peer/messages.ts"
@@ -12,17 +12,17 @@ import { nameOf, renamed, type Scene } from "./words.ts"
 /** The messages on their way. Only the requests of clients and their watch events are not routine. */
 export function messagesOf(state: ZooKeeperState, called: string): readonly Message[] {
   return [
-    ...messagesIn(state.electionChannels, (vote, ends) => ({
+    ...describeMessages(state.electionChannels, (vote, ends) => ({
       ...ends,
       ...notificationWording(vote, called),
       isRoutine: true,
     })),
-    ...messagesIn(state.quorumChannels, (packet, ends) => ({
+    ...describeMessages(state.quorumChannels, (packet, ends) => ({
       ...ends,
       ...packetWording(packet),
       ...(!("client" in packet) && { isRoutine: true }),
     })),
-    ...messagesIn(state.zkChannels, (message, ends) => ({
+    ...describeMessages(state.zkChannels, (message, ends) => ({
       ...ends,
       ...sessionWording(message),
       ...(message.kind.endsWith("Response") && { isRoutine: true }),
@@ -45,8 +45,8 @@ export function receipt(scene: Scene): readonly Happening[] {
   const arrival = arrivalIn(scene)
   if (arrival === undefined) return []
   const { link, what, isRoutine, isFromLeader } = arrival
-  const from = nameOf(ends(link).from, scene.called)
-  const to = nameOf(ends(link).to, scene.called)
+  const from = nameOf(splitLink(link).from, scene.called)
+  const to = nameOf(splitLink(link).to, scene.called)
   const arrow = { from, to, says: what.name }
   const sender = isFromLeader ? "" : ` from ${from}`
   return [{ who: to, does: `receives ${wordingText(what)}${sender}`, arrow, ...(isRoutine && { isMinor: true }) }]

@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
-import { listed } from "../../story-parts.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Zxid } from "../data/zxid.ts"
 import { leaderServer } from "../leaders.ts"
 import type { Vote } from "../peer/state.ts"
@@ -25,7 +25,7 @@ type Sentence = (place: Place) => string
 export function placeText(state: ZooKeeperState, where: Where, property: string, called: string): string | undefined {
   const sentence = byProperty[property] ?? (mixed.includes(property) ? byWhat[String(where.what)] : undefined)
   const server = `${called} ${where.server ?? where.leader}`
-  const client = processText(String(where.client))
+  const client = formatProcess(String(where.client))
   return sentence && asSentence(sentence({ state, where, called, server, client, zxid: zxidIn(where.zxid) }))
 }
 
@@ -67,7 +67,7 @@ const byProperty: Readonly<Record<string, Sentence>> = {
   "up-to-date-servers-take-every-client": ({ client, server, where }) =>
     `${client} has seen ${zxidIn(where.seen)}, so ${server} would reject it at ${zxidIn(where.lastProcessed)}, the last committed transaction`,
   "one-client-holds-the-lock": ({ where }) =>
-    `${listed((where.clients as readonly string[]).map(processText))} each believe that they hold the lock`,
+    `${joinWithAnd((where.clients as readonly string[]).map(formatProcess))} each believe that they hold the lock`,
   "ephemerals-have-a-session": ({ server, where }) =>
     `${server} has the ephemeral node ${where.path}, although session ${zxidIn(where.session)} has ended`,
   "sequential-names-are-new": ({ where }) =>

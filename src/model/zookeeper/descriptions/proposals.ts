@@ -1,6 +1,6 @@
 import { sameData } from "../../../engine/data.ts"
-import { processText } from "../../network/descriptions.ts"
-import { listed } from "../../story-parts.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Written } from "../client/plain-clients.ts"
 import type { Zxid } from "../data/zxid.ts"
 import { lastLogged } from "../servers.ts"
@@ -17,8 +17,11 @@ export function proposalNews({ before, after }: Scene, id: number): readonly str
   const taken = after.history.quorum.collisions.slice(before.history.quorum.collisions.length)
   return [
     ...proposed.map(({ txn }) => `proposes ${txnText(txn)}`),
-    ...when(is.state === "leading" && taken.length > 0, `chooses the used name ${listed(taken)} for a sequential node`),
-    ...when(forgotten.length > 0, `rejects a multi, and forgets the proposed changes of ${listed(forgotten)}`),
+    ...when(
+      is.state === "leading" && taken.length > 0,
+      `chooses the used name ${joinWithAnd(taken)} for a sequential node`,
+    ),
+    ...when(forgotten.length > 0, `rejects a multi, and forgets the proposed changes of ${joinWithAnd(forgotten)}`),
   ]
 }
 
@@ -38,13 +41,13 @@ function writeNews(was: Server | undefined, is: Server | undefined): readonly st
 
 /** A zxid, and in brackets what its transaction does. A write that no client of the model has sent needs no words. */
 function txnText({ zxid, changes, session }: Txn): string {
-  const owner = session?.opened == null ? undefined : processText(session.opened.client)
+  const owner = session?.opened == null ? undefined : formatProcess(session.opened.client)
   const parts = [
     ...when(session !== null, owner ? `a session for ${owner}` : `close session ${zxidText(session?.id ?? 0)}`),
     ...when(session === null && Object.keys(changes).length === 0, "a rejected request"),
     ...Object.entries(changes).flatMap(([path, node]) => changeText(path, node, zxid)),
   ]
-  return parts.length === 0 ? zxidText(zxid) : `${zxidText(zxid)} (${listed(parts)})`
+  return parts.length === 0 ? zxidText(zxid) : `${zxidText(zxid)} (${joinWithAnd(parts)})`
 }
 
 function changeText(path: string, node: Znode | null, zxid: Zxid): readonly string[] {
@@ -52,5 +55,5 @@ function changeText(path: string, node: Znode | null, zxid: Zxid): readonly stri
   const owner = node.ephemeralOwner === null ? "" : ` for session ${zxidText(node.ephemeralOwner)}`
   if (node.czxid === zxid) return [`create ${path}${owner}`]
   const { by } = (node.data ?? {}) as Partial<Written>
-  return when(node.mzxid === zxid && by !== undefined, `a write of ${processText(by ?? "")}`)
+  return when(node.mzxid === zxid && by !== undefined, `a write of ${formatProcess(by ?? "")}`)
 }

@@ -1,5 +1,5 @@
 import type { Happening } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
+import { formatProcess } from "../../network/descriptions.ts"
 import { packetActions } from "../peer/actions/names.ts"
 import type { Scene } from "./words.ts"
 
@@ -41,6 +41,6 @@ export function quietStep({ step: { action, choice }, called }: Scene): readonly
   const minor = (who: string, does: string | undefined): readonly Happening[] =>
     does === undefined ? [] : [{ who, does, isMinor: true }]
   if (action === "RemoveEphemerals") return minor("the leader", "removes the nodes of a session that has ended")
-  if (action in ofClients) return minor(processText(String(client)), ofClients[action])
+  if (action in ofClients) return minor(formatProcess(String(client)), ofClients[action])
   return minor(`${called} ${server ?? leader ?? (action === "HandleNotification" ? to : from)}`, ofServers[action])
 }

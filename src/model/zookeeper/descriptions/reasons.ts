@@ -1,6 +1,6 @@
 import type { Where } from "../../../engine/index.ts"
 import { linkName } from "../../network/state.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Peer } from "../peer/state.ts"
 import { areEnough } from "../quorums.ts"
 import { serverProcess, type ZooKeeperState } from "../state.ts"
@@ -47,7 +47,7 @@ function electionReasons(state: ZooKeeperState, id: number, { election }: Peer, 
   const unreached = serverIds(state).filter((to) => isStuck(id, to))
   const own = vote === null ? "has no vote" : `votes for ${candidateText(vote, id, called)}`
   return [
-    `${called} ${id} ${own} in round ${round}, and has ${listed(counted) || "no vote from another server"}`,
+    `${called} ${id} ${own} in round ${round}, and has ${joinWithAnd(counted) || "no vote from another server"}`,
     ...when(unreached.length > 0, `its own vote has not reached ${serversText(unreached, called)}`),
   ]
 }

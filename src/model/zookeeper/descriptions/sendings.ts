@@ -1,6 +1,6 @@
-import { processText } from "../../network/descriptions.ts"
-import { ends, linkName } from "../../network/state.ts"
-import { listed } from "../../story-parts.ts"
+import { formatProcess } from "../../network/descriptions.ts"
+import { linkName, splitLink } from "../../network/state.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import { serverProcess } from "../state.ts"
 import { notificationWording, packetWording, wordingText } from "./message-text.ts"
 import { between, isEpochAck } from "./messages.ts"
@@ -21,7 +21,7 @@ export const responseNews = ({ before, after }: Scene, id: number): readonly str
     const link = linkName(serverProcess(id), client)
     return (after.zkChannels[link] ?? []).flatMap((message) =>
       message.kind === "Response" && !before.zkChannels[link]?.includes(message)
-        ? [`responds to ${processText(client)} as of ${zxidText(message.zxid)}`]
+        ? [`responds to ${formatProcess(client)} as of ${zxidText(message.zxid)}`]
         : [],
     )
   })
@@ -32,11 +32,11 @@ const weighty = ["ACK", "DIFF", "TRUNC", "SNAP", "HISTORY", "REQUEST", "SYNC"]
 /** The packets that a server sent in a step. */
 export function sendingNews({ before, after, called }: Scene, id: number): readonly string[] {
   return Object.entries(after.quorumChannels).flatMap(([link, packets]) => {
-    const { from, to } = ends(link)
+    const { from, to } = splitLink(link)
     const sent = packets
       .filter((packet) => !before.quorumChannels[link]?.includes(packet))
       .filter((packet) => !isEpochAck(packet) || after.peers[id]?.phase !== "broadcast")
     if (from !== serverProcess(id) || !sent.some(({ kind }) => weighty.includes(kind))) return []
-    return [`sends ${listed(sent.map(packetWording).map(wordingText))} to ${nameOf(to, called)}`]
+    return [`sends ${joinWithAnd(sent.map(packetWording).map(wordingText))} to ${nameOf(to, called)}`]
   })
 }

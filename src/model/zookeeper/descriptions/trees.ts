@@ -1,5 +1,5 @@
 import { sameData } from "../../../engine/data.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import type { Tree, Znode } from "../state.ts"
 import { zxidText } from "./words.ts"
 
@@ -33,7 +33,7 @@ const fields: Readonly<Record<string, (node: Znode) => string | number>> = {
 }
 
 const fieldsText = (node: Znode, other: Znode): string =>
-  listed(
+  joinWithAnd(
     Object.entries(fields)
       .filter(([, read]) => read(node) !== read(other))
       .map(([name, read]) => `${name} ${read(node)} instead of ${read(other)}`),

@@ -1,7 +1,7 @@
 import type { Step } from "../../../engine/index.ts"
-import { processText } from "../../network/descriptions.ts"
+import { formatProcess } from "../../network/descriptions.ts"
 import type { ProcessName } from "../../network/state.ts"
-import { listed } from "../../story-parts.ts"
+import { joinWithAnd } from "../../story-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import type { Vote } from "../peer/state.ts"
 import type { Txn, ZooKeeperState } from "../state.ts"
@@ -18,12 +18,12 @@ export const serverIds = ({ servers }: ZooKeeperState): readonly number[] => Obj
 
 /** `server 1`, `servers 1 and 3` */
 export const serversText = (ids: readonly number[], called: string): string =>
-  `${called}${ids.length > 1 && called === "server" ? "s" : ""} ${listed(ids)}`
+  `${called}${ids.length > 1 && called === "server" ? "s" : ""} ${joinWithAnd(ids)}`
 
 /** `1:3` for the third transaction of epoch 1. */
 export const zxidText = (zxid: Zxid): string => `${epochOf(zxid)}:${counterOf(zxid)}`
 
-const zxidsText = (zxids: readonly Zxid[]): string => listed(zxids.map(zxidText))
+const zxidsText = (zxids: readonly Zxid[]): string => joinWithAnd(zxids.map(zxidText))
 
 export const zxidsOf = (txns: readonly Txn[]): readonly Zxid[] => txns.map(({ zxid }) => zxid)
 
@@ -45,4 +45,4 @@ export const when = (isSo: boolean, phrase: string): readonly string[] => (isSo 
 export const renamed = (text: string, called: string): string => text.replaceAll(/ZooKeeper(?= \d)/g, called)
 
 /** `server 1` for `zk1` */
-export const nameOf = (process: ProcessName, called: string): string => renamed(processText(process), called)
+export const nameOf = (process: ProcessName, called: string): string => renamed(formatProcess(process), called)

@@ -1,4 +1,4 @@
-import { arriving } from "../../network/channels.ts"
+import { peekMessage } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { isRead } from "../data/operations.ts"
 import type { ZkMessage } from "../messages.ts"
@@ -8,7 +8,7 @@ import { serverProcess, type ZooKeeperView } from "../state.ts"
 /** The next message from a client to a server, if the server serves clients. */
 export function nextMessage(state: ZooKeeperView, server: number, client: ProcessName): ZkMessage | undefined {
   if (!isServing(state.servers[server])) return undefined
-  return arriving(state.zkChannels, state.links, client, serverProcess(server))
+  return peekMessage(state.zkChannels, state.links, client, serverProcess(server))
 }
 
 /** Whether a message contains only reads, which need no leader. */

@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
-import { arriving, carries, connected } from "../../network/channels.ts"
+import { carries, connected, peekMessage } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
 import type { Ensemble } from "../ensemble.ts"
@@ -94,7 +94,7 @@ function isInContact(state: ZooKeeperView, leaderId: number, name: ProcessName, 
 
 /** Whether the response that gives a client this new session is on its way. */
 function isOnItsWay(state: ZooKeeperView, name: ProcessName, { server }: ZkClient, session: SessionId): boolean {
-  const next = server === null ? undefined : arriving(state.zkChannels, state.links, serverProcess(server), name)
+  const next = server === null ? undefined : peekMessage(state.zkChannels, state.links, serverProcess(server), name)
   return next?.kind === "ConnectResponse" && next.session === session
 }
 

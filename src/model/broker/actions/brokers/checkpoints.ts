@@ -19,7 +19,7 @@ export function checkpointActions({ brokers, partitions }: Kafka): Action<DataPl
     effect(draft, { broker }) {
       draft.checkpoints[broker] = Object.fromEntries(
         partitions.flatMap((partition) => {
-          const written = checkpointed(draft, broker, partition)
+          const written = findCheckpointValue(draft, broker, partition)
           return written === undefined ? [] : [[partition, written]]
         }),
       )
@@ -34,7 +34,7 @@ function wouldChange(state: Visible<DataPlane>, partitions: readonly PartitionNa
   let isAnyInUse = false
   let isAnyDifferent = false
   for (const partition of partitions) {
-    const highWatermark = checkpointed(state, broker, partition)
+    const highWatermark = findCheckpointValue(state, broker, partition)
     if (highWatermark !== undefined) isAnyInUse = true
     if (highWatermark !== file?.[partition]) isAnyDifferent = true
   }
@@ -42,7 +42,7 @@ function wouldChange(state: Visible<DataPlane>, partitions: readonly PartitionNa
 }
 
 /** The high watermark to write for a partition. The file on a failed disk stays as it is. */
-function checkpointed(
+function findCheckpointValue(
   { replicas, checkpoints }: Visible<Pick<DataPlane, "replicas" | "checkpoints">>,
   broker: BrokerId,
   partition: PartitionName,

@@ -3,7 +3,7 @@ import type { Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
 import { logEnd, recoverWithoutTail } from "../../replica/log.ts"
 import type { BrokerId, DataPlane, PartitionName, Replica } from "../../state.ts"
-import type { Stored, StoredMetadata } from "../../stored-metadata.ts"
+import type { CommittedPartition, StoredMetadata } from "../../stored-metadata.ts"
 
 /**
  * Damages the logs of a broker before it restarts, and records for the properties which records are lost. Kafka
@@ -62,7 +62,7 @@ export function loseFlushedSegments(kafka: Kafka, draft: Draft<DataPlane>, broke
 }
 
 /** Whether nobody else is in the ISR or eligible. With ZooKeeper, the ISR is never empty. */
-const isLastToLead = (stored: Stored | undefined, broker: BrokerId): boolean =>
+const isLastToLead = (stored: CommittedPartition | undefined, broker: BrokerId): boolean =>
   stored !== undefined && [...stored.isr, ...(stored.elr ?? [])].every((one) => one === broker)
 
 /** Whether any broker that acts as the leader has a broker in its ISR, or is about to add it while it is registered. */

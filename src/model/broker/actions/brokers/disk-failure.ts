@@ -3,7 +3,7 @@ import { type Action, action } from "../../../../engine/model.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
-import { refuseWaiting } from "../../replica/acknowledgements.ts"
+import { rejectWaitingProduces } from "../../replica/acknowledgements.ts"
 import type { BrokerId, DataPlane, PartitionName } from "../../state.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../participants.ts"
 
@@ -28,7 +28,7 @@ export const failDiskAction = <S extends DataPlane>(
 
 /** The broker neither leads nor follows the partition any more. The log stays as it is (ReplicaManager.handleLogDirFailure). */
 export function stopReplica(draft: Draft<DataPlane>, broker: BrokerId, partition: PartitionName): void {
-  refuseWaiting(draft, broker, partition)
+  rejectWaitingProduces(draft, broker, partition)
   const replica = draft.replicas[replicaName(broker, partition)]
   if (replica) Object.assign(replica, { leadership: null, fetcher: null, isOffline: true })
 }

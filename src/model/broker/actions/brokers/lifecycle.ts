@@ -4,15 +4,15 @@ import { drop } from "../../../network/channels.ts"
 import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
-import { recoverWithoutTail, restarted } from "../../replica/log.ts"
-import type { Broker, BrokerId, DataPlane, Replica } from "../../state.ts"
+import { recoverWithoutTail, resetAfterRestart } from "../../replica/log.ts"
+import type { BrokerId, BrokerState, DataPlane, Replica } from "../../state.ts"
 import type { StoredMetadata } from "../../stored-metadata.ts"
 import { canLoseTail, loseData, loseFlushedSegments } from "./data-loss.ts"
 
 type Choice = { readonly broker: BrokerId }
 
 /** A broker process that runs and is not registered yet. */
-export const freshBroker = (): Draft<Broker> => ({
+export const newBroker = (): Draft<BrokerState> => ({
   status: "up",
   brokerEpoch: null,
   registeredSession: null,
@@ -25,7 +25,7 @@ export const freshBroker = (): Draft<Broker> => ({
 })
 
 /** How the processes of brokers start and stop, where more than the data plane takes part in it. */
-export interface Processes<S extends DataPlane> {
+export interface BrokerLifecycle<S extends DataPlane> {
   start(draft: Draft<S>, broker: BrokerId): void
   stop(draft: Draft<S>, broker: BrokerId, status: "crashed" | "removed"): void
   /** Whether a stopped broker is known to have forced its logs to disk, as it does in a controlled shutdown. */
@@ -39,7 +39,7 @@ export interface Processes<S extends DataPlane> {
 }
 
 /** Broker processes crash and restart, and brokers are added and removed. */
-export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: Processes<S>): Action<S>[] {
+export function lifecycleActions<S extends DataPlane>(kafka: Kafka, processes: BrokerLifecycle<S>): Action<S>[] {
   const choices: Choice[] = kafka.brokers.map((broker) => ({ broker }))
   const isCrashed = (state: Pick<DataPlane, "brokers">, { broker }: Choice) =>
     state.brokers[broker]?.status === "crashed"
@@ -129,11 +129,12 @@ export function stopServing(
   status: "crashed" | "removed",
 ): void {
   const process = brokerProcess(broker)
-  draft.brokers[broker] = { ...freshBroker(), status }
+  draft.brokers[broker] = { ...newBroker(), status }
   draft.metadata[broker] = { controller: null, brokers: [], partitions: {} }
   for (const partition of kafka.partitions) {
     const replica = draft.replicas[replicaName(broker, partition)]
-    if (replica) draft.replicas[replicaName(broker, partition)] = restarted(replica as Replica) as Draft<Replica>
+    if (replica)
+      draft.replicas[replicaName(broker, partition)] = resetAfterRestart(replica as Replica) as Draft<Replica>
   }
   dropFetches(kafka, draft.fetchChannels, broker)
   for (const client of kafka.clients) drop(draft.clientChannels, clientProcess(client), process)

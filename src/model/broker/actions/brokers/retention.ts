@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Behaviour, Kafka } from "../../config.ts"
+import type { BrokerBehaviour, Kafka } from "../../config.ts"
 import { isServing, isUp } from "../../liveness.ts"
 import { replicaName } from "../../names.ts"
 import { logEnd, startLogAt } from "../../replica/log.ts"
@@ -74,4 +74,4 @@ function recordDeleted({ history }: Draft<DataPlane>, entries: Replica["log"]): 
 }
 
 /** Older brokers also deleted records above the high watermark. */
-const deletesUncommitted = ({ retention }: Behaviour): boolean => retention === "belowLogEnd"
+const deletesUncommitted = ({ retention }: BrokerBehaviour): boolean => retention === "belowLogEnd"

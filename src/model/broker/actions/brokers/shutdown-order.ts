@@ -46,12 +46,12 @@ const areReady = (state: Visible<DataPlane>, { brokers }: Kafka, stopping: Broke
 /** Whether every leader has all replicas in its ISR, and every partition with replicas has a leader. */
 const areInSync = (state: Visible<DataPlane>, { brokers, partitions }: Kafka): boolean =>
   partitions.every((partition) => {
-    const copies = brokers.flatMap((broker) => state.replicas[replicaName(broker, partition)] ?? [])
-    const leaders = copies.flatMap(({ leadership, replicas }) =>
+    const hosted = brokers.flatMap((broker) => state.replicas[replicaName(broker, partition)] ?? [])
+    const leaders = hosted.flatMap(({ leadership, replicas }) =>
       leadership === null ? [] : [{ leadership, replicas }],
     )
     return (
-      (copies.length === 0 || leaders.length > 0) &&
+      (hosted.length === 0 || leaders.length > 0) &&
       leaders.every(({ leadership, replicas }) => leadership.isr.length === replicas.length)
     )
   })

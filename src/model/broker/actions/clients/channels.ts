@@ -1,13 +1,13 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import { arriving, receive, send } from "../../../network/channels.ts"
+import { peekMessage, receive, send } from "../../../network/channels.ts"
 import { isMuted } from "../../client/connection.ts"
 import { isPipelined } from "../../client/pipeline.ts"
 import type { Kafka } from "../../config.ts"
 import { isServing } from "../../liveness.ts"
 import type { ClientMessage } from "../../messages.ts"
 import { brokerProcess, clientProcess } from "../../names.ts"
-import type { Client, DataPlane } from "../../state.ts"
+import type { DataPlane, KafkaClientState } from "../../state.ts"
 import { type BrokerAndClient, brokersAndClients } from "../participants.ts"
 
 type Message<K extends ClientMessage["kind"]> = Extract<ClientMessage, { kind: K }>
@@ -20,14 +20,14 @@ export const handleRequest = <K extends ClientMessage["kind"]>(
   name: string,
   kind: K,
   cites: readonly string[],
-  answer: (draft: Draft<DataPlane>, pair: BrokerAndClient, request: Message<K>) => ClientMessage | null,
+  respond: (draft: Draft<DataPlane>, pair: BrokerAndClient, request: Message<K>) => ClientMessage | null,
 ): Action<DataPlane> =>
   action<DataPlane, BrokerAndClient>(name, {
     kind: "protocol",
     cites,
     choices: brokersAndClients(kafka),
     guard(state, { broker, client }) {
-      const request = arriving(state.clientChannels, state.links, clientProcess(client), brokerProcess(broker))
+      const request = peekMessage(state.clientChannels, state.links, clientProcess(client), brokerProcess(broker))
       if (request?.kind !== kind || !isServing(state, broker)) return false
       if (kind === "Produce" && isPipelined(kafka) && isMuted(kafka, state, clientProcess(client), broker)) return false
       return !("partition" in request) || kafka.storedIsr.isWaiting?.(kafka, state, broker, request.partition) !== true
@@ -36,7 +36,7 @@ export const handleRequest = <K extends ClientMessage["kind"]>(
       const from = clientProcess(pair.client)
       const to = brokerProcess(pair.broker)
       const request = receive(draft.clientChannels, from, to) as Message<K>
-      const response = answer(draft, pair, request)
+      const response = respond(draft, pair, request)
       if (response !== null) send(draft.clientChannels, to, from, response as Draft<ClientMessage>)
     },
   })
@@ -47,14 +47,19 @@ export const handleResponse = <K extends ClientMessage["kind"]>(
   name: string,
   kind: K,
   cites: readonly string[],
-  handle: (draft: Draft<DataPlane>, pair: BrokerAndClient, response: Message<K>, client: Draft<Client>) => void,
+  handle: (
+    draft: Draft<DataPlane>,
+    pair: BrokerAndClient,
+    response: Message<K>,
+    client: Draft<KafkaClientState>,
+  ) => void,
 ): Action<DataPlane> =>
   action<DataPlane, BrokerAndClient>(name, {
     kind: "protocol",
     cites,
     choices: brokersAndClients(kafka),
     guard: (state, { broker, client }) =>
-      arriving(state.clientChannels, state.links, brokerProcess(broker), clientProcess(client))?.kind === kind,
+      peekMessage(state.clientChannels, state.links, brokerProcess(broker), clientProcess(client))?.kind === kind,
     effect(draft, pair) {
       const process = clientProcess(pair.client)
       const response = receive(draft.clientChannels, brokerProcess(pair.broker), process) as Message<K>

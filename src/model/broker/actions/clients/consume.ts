@@ -4,9 +4,9 @@ import {
   findsLatestOffset,
   needsPosition,
   positionOf,
-  readReplica,
   requestLatestOffset,
-  startOver,
+  resetOffset,
+  selectReadReplica,
   wouldFindTruncation,
 } from "../../client/consumer.ts"
 import { recordRead } from "../../client/read-history.ts"
@@ -33,7 +33,7 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
       if (!consumer || consumer.stale || consumer.outstanding.consumer !== null) return false
       if (needsPosition(kafka, consumer, partition)) return findsLatestOffset(kafka, state, name, partition)
       const metadata = consumer.metadata?.partitions[partition]
-      const broker = readReplica(state, name, partition)
+      const broker = selectReadReplica(state, name, partition)
       if (metadata === undefined || broker === null) return false
       if (!isServing(state, broker) || !connected(state.links, name, brokerProcess(broker))) return false
       if (state.replicas[replicaName(broker, partition)] == null) return false
@@ -48,7 +48,7 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
       const name = clientProcess(client)
       const consumer = draft.clients[name]
       if (consumer && needsPosition(kafka, consumer, partition)) return requestLatestOffset(draft, name, partition)
-      const broker = readReplica(draft, name, partition)
+      const broker = selectReadReplica(draft, name, partition)
       const leaderEpoch = consumer?.metadata?.partitions[partition]?.leaderEpoch
       if (!consumer || broker === null || leaderEpoch === undefined) return
       const offset = positionOf(consumer, partition)
@@ -99,7 +99,7 @@ export function consumeActions(kafka: Kafka): Action<DataPlane>[] {
       else if ("error" in result) {
         if (result.error !== "OFFSET_OUT_OF_RANGE") consumer.stale = true
         else if (consumer.preferred[partition] === broker) delete consumer.preferred[partition]
-        else startOver(kafka, consumer, partition, result.logStart ?? 0)
+        else resetOffset(kafka, consumer, partition, result.logStart ?? 0)
       } else {
         const { topicId, value, epoch } = result
         if (value !== 0)

@@ -1,5 +1,5 @@
 import type { Action } from "../../../../engine/model.ts"
-import { keepingOlderFields } from "../../client/older-fields.ts"
+import { keepOlderFields } from "../../client/older-fields.ts"
 import type { Kafka } from "../../config.ts"
 import type { DataPlane } from "../../state.ts"
 import { consumeActions } from "./consume.ts"
@@ -16,4 +16,4 @@ export const clientActions = (kafka: Kafka): Action<DataPlane>[] =>
     ...offsetActions(kafka),
     ...metadataActions(kafka),
     ...timeoutActions(kafka),
-  ].map(keepingOlderFields)
+  ].map(keepOlderFields)

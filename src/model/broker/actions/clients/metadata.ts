@@ -1,7 +1,7 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { send } from "../../../network/channels.ts"
 import { canReach } from "../../client/connection.ts"
-import { answerFrom, knows, needsMetadata, updateMetadata } from "../../client/metadata.ts"
+import { buildMetadataResponse, knowsBroker, needsMetadata, updateMetadata } from "../../client/metadata.ts"
 import { hasOneRequest } from "../../client/pipeline.ts"
 import type { Kafka } from "../../config.ts"
 import { brokerProcess, clientProcess } from "../../names.ts"
@@ -29,7 +29,7 @@ export function metadataActions(kafka: Kafka): Action<DataPlane>[] {
       const client = state.clients[name]
       if (!client || client.outstanding.producer !== null) return false
       if (hasOneRequest(kafka) && client.pipeline.requests.length > 0) return false
-      if (!canReach(state, name, broker) || !knows(kafka, client.metadata, broker)) return false
+      if (!canReach(state, name, broker) || !knowsBroker(kafka, client.metadata, broker)) return false
       return needsMetadata(kafka, state, name, broker)
     },
     effect(draft, { broker, client: id }) {
@@ -47,7 +47,7 @@ export function metadataActions(kafka: Kafka): Action<DataPlane>[] {
     ["kafka.bootstrap", "kafka.update-metadata", "kafka.auto-creation"],
     (draft, { broker }) => ({
       kind: "MetadataResponse",
-      metadata: answerFrom(kafka, draft.metadata[broker] ?? { brokers: [], partitions: {} }),
+      metadata: buildMetadataResponse(kafka, draft.metadata[broker] ?? { brokers: [], partitions: {} }),
     }),
   )
 

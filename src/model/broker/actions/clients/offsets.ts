@@ -2,9 +2,9 @@ import { type Action, action } from "../../../../engine/model.ts"
 import { send } from "../../../network/channels.ts"
 import {
   completeValidation,
+  findReachableLeader,
   needsPosition,
   positionOf,
-  reachableLeader,
   requestLatestOffset,
   resetsAtOlderEpoch,
   skipsValidation,
@@ -14,7 +14,7 @@ import { recordLatestOffset } from "../../client/read-history.ts"
 import type { Kafka } from "../../config.ts"
 import { brokerProcess, clientProcess, replicaName } from "../../names.ts"
 import { latestOffset } from "../../replica/serve-consumer.ts"
-import { answerEpochEnd } from "../../replica/serve-follower.ts"
+import { serveEpochEnd } from "../../replica/serve-follower.ts"
 import type { DataPlane } from "../../state.ts"
 import { type ClientAndPartition, clientsAndPartitions } from "../participants.ts"
 import { handleRequest, handleResponse } from "./channels.ts"
@@ -32,7 +32,7 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
       const name = clientProcess(client)
       const consumer = state.clients[name]
       if (!consumer || consumer.stale || consumer.outstanding.consumer !== null) return false
-      return reachableLeader(state, name, partition) !== null
+      return findReachableLeader(state, name, partition) !== null
     },
     effect: (draft, { client, partition }) => requestLatestOffset(draft, clientProcess(client), partition),
   })
@@ -73,12 +73,12 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
       const name = clientProcess(client)
       const consumer = state.clients[name]
       if (!consumer || consumer.stale || consumer.outstanding.consumer !== null) return false
-      return wouldFindTruncation(kafka, state, name, partition) && reachableLeader(state, name, partition) !== null
+      return wouldFindTruncation(kafka, state, name, partition) && findReachableLeader(state, name, partition) !== null
     },
     effect(draft, { client, partition }) {
       const name = clientProcess(client)
       const consumer = draft.clients[name]
-      const known = reachableLeader(draft, name, partition)
+      const known = findReachableLeader(draft, name, partition)
       const epoch = consumer?.lastEpochs[partition]
       if (!consumer || known === null || epoch === undefined) return
       const { leader, leaderEpoch } = known
@@ -101,7 +101,7 @@ export function offsetActions(kafka: Kafka): Action<DataPlane>[] {
     ["kafka.consumer-validation", "kafka.end-offset-for-epoch"],
     (draft, { broker }, request) => {
       const { partition, offset } = request
-      const result = answerEpochEnd(kafka.behaviour, draft.replicas[replicaName(broker, partition)] ?? null, request)
+      const result = serveEpochEnd(kafka.behaviour, draft.replicas[replicaName(broker, partition)] ?? null, request)
       return { kind: "ConsumerOffsetsForLeaderEpochResponse", partition, offset, result }
     },
   )

@@ -2,13 +2,13 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import type { ProcessName } from "../../../network/state.ts"
 import { canReach, isAlive, sendProduce, wouldAccept } from "../../client/connection.ts"
-import { endRequest, hasOneRequest, isPipelined, mayFollow, nextRetry, requestsTo } from "../../client/pipeline.ts"
+import { endRequest, findNextRetry, hasOneRequest, isPipelined, mayFollow, requestsTo } from "../../client/pipeline.ts"
 import { addRecord, allowedAcks, completeBatch, prepareRetry } from "../../client/producer.ts"
 import type { Kafka } from "../../config.ts"
-import type { Acks } from "../../messages.ts"
+import type { AcksSetting } from "../../messages.ts"
 import { clientProcess } from "../../names.ts"
 import { appendAsLeader } from "../../replica/append.ts"
-import type { Batch, BrokerId, DataPlane, PartitionName } from "../../state.ts"
+import type { BrokerId, DataPlane, PartitionName, ProducerBatch } from "../../state.ts"
 import { type ClientAndPartition, clientsAndPartitions } from "../participants.ts"
 import { handleRequest, handleResponse } from "./channels.ts"
 
@@ -22,7 +22,7 @@ export const produceActions = (kafka: Kafka): Action<DataPlane>[] => [
 
 /** A producer sends a new record. Values rise in the order in which records are first sent. */
 const produce = (kafka: Kafka): Action<DataPlane> =>
-  action<DataPlane, ClientAndPartition & { readonly acks: Acks }>("Produce", {
+  action<DataPlane, ClientAndPartition & { readonly acks: AcksSetting }>("Produce", {
     kind: "workload",
     spends: "records",
     cites: ["kafka.produce", "kafka.stale-metadata"],
@@ -30,7 +30,9 @@ const produce = (kafka: Kafka): Action<DataPlane> =>
     guard(state, { client, partition }) {
       const name = clientProcess(client)
       const producer = state.clients[name]
-      return !!producer && mayFollow(kafka, producer, partition) && readyLeader(kafka, state, name, partition) !== null
+      return (
+        !!producer && mayFollow(kafka, producer, partition) && findReadyLeader(kafka, state, name, partition) !== null
+      )
     },
     effect(draft, { client, partition, acks }) {
       const name = clientProcess(client)
@@ -103,15 +105,15 @@ function retryProduce(kafka: Kafka): Action<DataPlane> {
     guard(state, { client, partition }) {
       const name = clientProcess(client)
       const producer = state.clients[name]
-      const batch = producer && nextRetry(producer.pipeline, partition)
+      const batch = producer && findNextRetry(producer.pipeline, partition)
       if (batch === undefined) return false
-      const leader = readyLeader(kafka, state, name, batch.partition)
+      const leader = findReadyLeader(kafka, state, name, batch.partition)
       return leader !== null && canReach(state, name, leader) && wouldAccept(kafka, state, leader, batch)
     },
     effect(draft, { client, partition }) {
       const name = clientProcess(client)
       const producer = draft.clients[name]
-      const batch: Draft<Batch> | undefined = producer && nextRetry(producer.pipeline, partition)
+      const batch: Draft<ProducerBatch> | undefined = producer && findNextRetry(producer.pipeline, partition)
       if (!producer || batch === undefined) return
       prepareRetry(kafka, producer, batch)
       sendProduce(kafka, draft, name, batch)
@@ -123,7 +125,7 @@ function retryProduce(kafka: Kafka): Action<DataPlane> {
  * The leader of a partition, unless the producer waits for metadata. With `pipelining`, the connection to the leader
  * must have room for a request, and must have lost none.
  */
-function readyLeader(
+function findReadyLeader(
   kafka: Kafka,
   state: Visible<DataPlane>,
   name: ProcessName,

@@ -1,9 +1,9 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { affords, type Budgets } from "../../../budgets.ts"
+import { type Budgets, hasBudget } from "../../../budgets.ts"
 import { drop } from "../../../network/channels.ts"
 import type { Kafka } from "../../config.ts"
 import { brokerProcess, clientProcess } from "../../names.ts"
-import { type BrokerProcesses, reachedBy, withProcess } from "../../replaced-process.ts"
+import { type BrokerProcesses, findOldProcesses, withProcess } from "../../replaced-process.ts"
 import type { DataPlane, ReplacedProcess } from "../../state.ts"
 import { type BrokerAndClient, brokersAndClients } from "../participants.ts"
 
@@ -13,20 +13,20 @@ export function withReplacedBrokers(
   budgets: Budgets,
   ofClients: readonly Action<DataPlane>[],
 ): readonly Action<DataPlane>[] {
-  if (!affords({ budgets }, "secondBrokers")) return ofClients
+  if (!hasBudget({ budgets }, "secondBrokers")) return ofClients
   const routed = ofClients.map(
     (one): Action<DataPlane> => ({
       ...one,
-      guard: (state, choice) => one.guard(seenBy(state, choice as BrokerAndClient), choice),
-      effect: (draft, choice) => one.effect(seenBy(draft, choice as BrokerAndClient), choice),
+      guard: (state, choice) => one.guard(viewAsClient(state, choice as BrokerAndClient), choice),
+      effect: (draft, choice) => one.effect(viewAsClient(draft, choice as BrokerAndClient), choice),
     }),
   )
   return [...routed, leaveReplacedBroker(kafka)]
 }
 
 /** The cluster as one client reaches it: each old process that it is connected to stands in for the new one. */
-const seenBy = <S extends BrokerProcesses>(state: S, { client }: BrokerAndClient): S =>
-  reachedBy(state, client).reduce(withProcess, state)
+const viewAsClient = <S extends BrokerProcesses>(state: S, { client }: BrokerAndClient): S =>
+  findOldProcesses(state, client).reduce(withProcess, state)
 
 const connects =
   ({ broker, client }: BrokerAndClient) =>

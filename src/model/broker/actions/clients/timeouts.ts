@@ -4,7 +4,7 @@ import { canReach, closeConnection, isAlive, mayStillBeAcknowledged } from "../.
 import { endRequest, hasOneRequest, isPipelined, requestsTo } from "../../client/pipeline.ts"
 import type { Kafka } from "../../config.ts"
 import { brokerProcess, clientProcess } from "../../names.ts"
-import type { BrokerId, Client, DataPlane, Outstanding, PartitionName } from "../../state.ts"
+import type { BrokerId, DataPlane, KafkaClientState, OutstandingRequest, PartitionName } from "../../state.ts"
 import { type BrokerAndClient, brokersAndClients, clientsAndPartitions } from "../participants.ts"
 
 /** The request that times out. The partition is there if a producer can have several. */
@@ -55,7 +55,11 @@ const requestTimesOut = (kafka: Kafka): Action<DataPlane> =>
   })
 
 /** The request that a choice names. With `pipelining`, produce requests time out only with their connection. */
-function requestOf(kafka: Kafka, client: Client, { role, partition }: TimedOut): Outstanding | null | undefined {
+function requestOf(
+  kafka: Kafka,
+  client: KafkaClientState,
+  { role, partition }: TimedOut,
+): OutstandingRequest | null | undefined {
   if (partition !== undefined)
     return isPipelined(kafka) ? null : client.pipeline.requests.find((request) => request.partition === partition)
   return client.outstanding[role] ?? (role === "producer" && hasOneRequest(kafka) ? client.pipeline.requests[0] : null)

@@ -4,7 +4,7 @@ import type { Kafka } from "../../config.ts"
 import { isUp } from "../../liveness.ts"
 import type { FetchMessage } from "../../messages.ts"
 import { brokerProcess, replicaName } from "../../names.ts"
-import type { BrokerId, DataPlane, Fetcher, PartitionName, Replica } from "../../state.ts"
+import type { BrokerId, DataPlane, PartitionName, Replica, ReplicaFetcher } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
 
 /**
@@ -62,14 +62,14 @@ export function respond(
 }
 
 /** The follower's replica, if its fetcher is in the state that waits for this response. Null if the response comes too late. */
-export function awaitingReplica(
+export function findAwaitingReplica(
   draft: Draft<DataPlane>,
   { follower, leader, partition }: ReplicaPair,
-  state: Fetcher["state"],
+  state: ReplicaFetcher["state"],
   { topicId }: Pick<FetchMessage, "topicId">,
-): (Draft<Replica> & { fetcher: Draft<Fetcher> }) | null {
+): (Draft<Replica> & { fetcher: Draft<ReplicaFetcher> }) | null {
   const replica = draft.replicas[replicaName(follower, partition)]
   if (replica?.fetcher?.state !== state || replica.leader !== leader) return null
   const isOfOtherTopic = topicId !== undefined && topicId !== replica.topicId
-  return isOfOtherTopic ? null : (replica as Draft<Replica> & { fetcher: Draft<Fetcher> })
+  return isOfOtherTopic ? null : (replica as Draft<Replica> & { fetcher: Draft<ReplicaFetcher> })
 }

@@ -8,11 +8,11 @@ import { applyFetchResult } from "../../replica/fetch-result.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
 import { failTogether } from "../../replica/follower.variants.ts"
 import { logEnd } from "../../replica/log.ts"
-import { answerFetch, isAnsweredNow, updateFollower } from "../../replica/serve-follower.ts"
+import { canRespondNow, serveFollowerFetch, updateFollower } from "../../replica/serve-follower.ts"
 import { servesRemovedReplicas } from "../../replica/serve-follower.variants.ts"
-import type { BrokerId, DataPlane, Fetcher } from "../../state.ts"
+import type { BrokerId, DataPlane, ReplicaFetcher } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
-import { awaitingReplica, canDeliver, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
+import { canDeliver, findAwaitingReplica, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
 
 /** A follower fetches one record after another from its leader. */
 export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
@@ -36,12 +36,17 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
       return (
         fetch?.kind === "Fetch" &&
         canDeliver(state, follower, leader) &&
-        isAnsweredNow(kafka, state, { follower, leader, fetch })
+        canRespondNow(kafka, state, { follower, leader, fetch })
       )
     },
     effect(draft, { follower, leader, partition }) {
       const fetch = takeMessage(draft, follower, leader, "Fetch", partition)
-      const result = answerFetch(behaviour, draft.replicas[replicaName(leader, partition)] ?? null, follower, fetch)
+      const result = serveFollowerFetch(
+        behaviour,
+        draft.replicas[replicaName(leader, partition)] ?? null,
+        follower,
+        fetch,
+      )
       updateFollower(kafka, draft, { follower, leader, fetch }, result)
       const { offset, leaderEpoch } = fetch
       respond(draft, { follower, leader, partition }, fetch, {
@@ -73,7 +78,7 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
       canDeliver(state, leader, follower),
     effect(draft, { follower, leader, partition }) {
       const response = takeMessage(draft, leader, follower, "FetchResponse", partition)
-      const replica = awaitingReplica(draft, { follower, leader, partition }, "fetching", response)
+      const replica = findAwaitingReplica(draft, { follower, leader, partition }, "fetching", response)
       if (replica === null) return
       if (response.offset !== logEnd(replica)) return
       if (applyFetchResult(kafka, replica, { follower, partition }, response))
@@ -86,7 +91,7 @@ export function fetchActions(kafka: Kafka): Action<DataPlane>[] {
 }
 
 /** States in which a fetcher sends nothing. */
-const idleStates: readonly Fetcher["state"][] = ["fenced", "failed", "diverged"]
+const idleStates: readonly ReplicaFetcher["state"][] = ["fenced", "failed", "diverged"]
 
 /**
  * A follower sends its request again when the request or its response was lost, or when the leader would no longer

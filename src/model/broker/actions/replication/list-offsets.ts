@@ -3,10 +3,10 @@ import type { Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
 import { truncateToRange } from "../../replica/out-of-range.ts"
-import { answerRange } from "../../replica/serve-follower.ts"
+import { serveLogRange } from "../../replica/serve-follower.ts"
 import type { DataPlane } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
-import { awaitingReplica, canDeliver, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
+import { canDeliver, findAwaitingReplica, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
 
 /** A follower whose fetch offset was out of range asks where the leader's log starts and ends. */
 export function listOffsetsActions(kafka: Kafka): Action<DataPlane>[] {
@@ -25,7 +25,7 @@ export function listOffsetsActions(kafka: Kafka): Action<DataPlane>[] {
         kind: "ListOffsetsResponse",
         partition,
         leaderEpoch: request.leaderEpoch,
-        result: answerRange(kafka.behaviour, draft.replicas[replicaName(leader, partition)] ?? null, request),
+        result: serveLogRange(kafka.behaviour, draft.replicas[replicaName(leader, partition)] ?? null, request),
       })
     },
   })
@@ -40,7 +40,7 @@ export function listOffsetsActions(kafka: Kafka): Action<DataPlane>[] {
     effect(draft, { follower, leader, partition }) {
       const response = takeMessage(draft, leader, follower, "ListOffsetsResponse", partition)
       const { leaderEpoch, result } = response
-      const replica = awaitingReplica(draft, { follower, leader, partition }, "outOfRange", response)
+      const replica = findAwaitingReplica(draft, { follower, leader, partition }, "outOfRange", response)
       if (replica === null) return
       if (leaderEpoch !== null && leaderEpoch !== replica.leaderEpoch) return
       replica.fetcher = { state: "fetching", awaiting: false }

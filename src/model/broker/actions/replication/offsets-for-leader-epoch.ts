@@ -1,12 +1,12 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Behaviour, Kafka } from "../../config.ts"
+import type { BrokerBehaviour, Kafka } from "../../config.ts"
 import { replicaName } from "../../names.ts"
 import { sendNextRequest } from "../../replica/follower.ts"
-import { answerEpochEnd } from "../../replica/serve-follower.ts"
+import { serveEpochEnd } from "../../replica/serve-follower.ts"
 import { truncateFollower } from "../../replica/truncation.ts"
 import type { DataPlane } from "../../state.ts"
 import type { ReplicaPair } from "../participants.ts"
-import { awaitingReplica, canDeliver, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
+import { canDeliver, findAwaitingReplica, findMessage, followersAndLeaders, respond, takeMessage } from "./channels.ts"
 
 /**
  * From KIP-101 until KIP-595 a follower asked its leader where its last epoch ends, and truncated, before it fetched.
@@ -24,7 +24,7 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
       canDeliver(state, follower, leader),
     effect(draft, { follower, leader, partition }) {
       const request = takeMessage(draft, follower, leader, "OffsetsForLeaderEpoch", partition)
-      const result = answerEpochEnd(behaviour, draft.replicas[replicaName(leader, partition)] ?? null, request)
+      const result = serveEpochEnd(behaviour, draft.replicas[replicaName(leader, partition)] ?? null, request)
       respond(draft, { follower, leader, partition }, request, {
         kind: "OffsetsForLeaderEpochResponse",
         partition,
@@ -44,7 +44,7 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
     effect(draft, { follower, leader, partition }) {
       const response = takeMessage(draft, leader, follower, "OffsetsForLeaderEpochResponse", partition)
       const { leaderEpoch, result } = response
-      const replica = awaitingReplica(draft, { follower, leader, partition }, "truncating", response)
+      const replica = findAwaitingReplica(draft, { follower, leader, partition }, "truncating", response)
       if (replica === null) return
       const isOutdated = leaderEpoch !== null && leaderEpoch !== replica.leaderEpoch
       if (isOutdated && !takesOutdatedEpochEnd(behaviour)) return
@@ -63,4 +63,4 @@ export function offsetsForLeaderEpochActions(kafka: Kafka): Action<DataPlane>[] 
 }
 
 /** Older followers truncated by a response from an earlier leader epoch. */
-const takesOutdatedEpochEnd = ({ epochEndResponse }: Behaviour): boolean => epochEndResponse === "taken"
+const takesOutdatedEpochEnd = ({ epochEndResponse }: BrokerBehaviour): boolean => epochEndResponse === "taken"

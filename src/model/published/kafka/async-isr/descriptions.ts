@@ -1,5 +1,5 @@
 import type { Happening, Step, Story, Summary } from "../../../../engine/index.ts"
-import { type Deeds, deedIn } from "../../../story-parts.ts"
+import { type ActionDescriptions, describeAction } from "../../../story-parts.ts"
 import type { AsyncIsrConfig } from "./config.ts"
 import { type AsyncIsrState, endOf, highWatermark, theLeader } from "./state.ts"
 
@@ -22,7 +22,7 @@ function summary(state: AsyncIsrState, config: Pick<AsyncIsrConfig, "pendingIsr"
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: Deeds = {
+const quietSteps: ActionDescriptions = {
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],
   ControllerHandleRequest: ["the controller", "receives the request for the ISR {isr}", "minor"],
   LeaderRequestShrinkIsr: ["the leader", "tries to remove replica {replica} from the ISR", "minor"],
@@ -50,6 +50,6 @@ function happenings(before: AsyncIsrState, after: AsyncIsrState, step: Step): re
     ...(after.leader.version === before.leader.version
       ? []
       : [{ who: "the leader", does: `learns that the ISR is ${after.leader.isr.join(",")}` }]),
-    ...deedIn(quietSteps, step),
+    ...describeAction(quietSteps, step),
   ]
 }

@@ -1,5 +1,5 @@
 import type { Components, Image, Symmetry } from "../../../../engine/model.ts"
-import { advancedHighWatermark } from "../../../broker/decisions/high-watermark.ts"
+import { computeHighWatermark } from "../../../broker/decisions/high-watermark.ts"
 import { maximalIsr } from "../../../broker/replica/leader-input.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { excluding } from "../replica-sets.ts"
@@ -71,7 +71,7 @@ export function highWatermark(
   const waitedFor =
     pendingIsr === "counted" ? maximalIsr({ isr: leader.isr, pending: { isr: leader.pendingIsr } }) : leader.isr
   const followers = excluding(waitedFor, theLeader)
-  return advancedHighWatermark(
+  return computeHighWatermark(
     0,
     endOf(state, theLeader),
     followers.map((follower) => endOf(state, follower)),

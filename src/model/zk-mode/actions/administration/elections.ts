@@ -1,13 +1,17 @@
 import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
-import { type Elected, offlineElection, preferredElection } from "../../../broker/decisions/leader-election.ts"
+import {
+  type ElectedLeaderAndIsr,
+  offlineElection,
+  preferredElection,
+} from "../../../broker/decisions/leader-election.ts"
 import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
-import { isEligible, knownFor, replicasOf } from "../../controller/context.ts"
+import { isEligible, replicasOf, viewForPartition } from "../../controller/context.ts"
 import { electLeader } from "../../controller/elect-leader.ts"
 import { startTask } from "../../controller/event-queue.ts"
-import type { Controller, StoredPartition } from "../../controller/state.ts"
+import type { StoredPartition, ZkController } from "../../controller/state.ts"
 import { stateInNewEpoch } from "../../controller/transitions.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
@@ -23,7 +27,7 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
     choices: brokersAndPartitions(kafka),
     guard(state: Visible<ClusterState>, { broker, partition }: BrokerAndPartition): boolean {
       const controller = idleController(state, broker)
-      return controller !== null && typeof electionOutcome(kafka, controller, partition, type) !== "string"
+      return controller !== null && typeof decideElection(kafka, controller, partition, type) !== "string"
     },
     effect(draft: Draft<ClusterState>, choice: BrokerAndPartition): void {
       elect(kafka, draft, choice, type)
@@ -49,19 +53,19 @@ export function electionActions(kafka: ZkKafka): Action<ClusterState>[] {
 }
 
 /** The new leader and ISR, or the name of the error (KafkaController.processReplicaLeaderElection). */
-function electionOutcome(
+function decideElection(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   partition: PartitionName,
   type: ElectionType,
-): Elected | string {
+): ElectedLeaderAndIsr | string {
   const replicas = replicasOf(controller, partition)
   if (replicas.length === 0) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (controller.deletions[topicOf(partition)] !== undefined) return "INVALID_TOPIC_EXCEPTION"
   const stored = controller.states[partition]
   // The controller throws for a partition that never had a leader, and sends no response.
   if (!stored) return "REQUEST_TIMED_OUT"
-  const known = knownFor(controller, partition)
+  const known = viewForPartition(controller, partition)
   const asked = { partition, replicas, stored, isActive: (broker: BrokerId) => isEligible(known, broker) }
   if (type === "preferred") {
     if (stored.leader === replicas[0]) return "ELECTION_NOT_NEEDED"
@@ -82,7 +86,7 @@ export function elect(
 ): string {
   const controller = draft.controllers[broker]
   if (!controller) return "NOT_CONTROLLER"
-  const outcome = electionOutcome(kafka, controller, partition, type)
+  const outcome = decideElection(kafka, controller, partition, type)
   if (typeof outcome === "string") return outcome
   const stored = controller.states[partition] as StoredPartition
   const next = stateInNewEpoch(kafka, controller, stored, outcome)

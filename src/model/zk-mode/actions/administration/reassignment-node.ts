@@ -4,14 +4,14 @@ import { indexOf, topicOf } from "../../../broker/names.ts"
 import type { PartitionName } from "../../../broker/state.ts"
 import { type Ensemble, writeThroughLeader } from "../../../zookeeper/index.ts"
 import { assignmentIn } from "../../controller/assignments.ts"
-import type { StoredTopic, Targets } from "../../controller/state.ts"
+import type { ReassignmentTargets, StoredTopic } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 import { leaderTree } from "../leader-tree.ts"
-import { type Replacement, replaced, replacements } from "./reassignment.ts"
+import { applyMove, listMoves, type ReplicaMove } from "./reassignment.ts"
 
-type Request = Replacement & { readonly partition: PartitionName }
+type Request = ReplicaMove & { readonly partition: PartitionName }
 
 /** A tool creates /admin/reassign_partitions with a request. If the node exists, it adds the request, as Cruise Control did. */
 export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
@@ -19,7 +19,7 @@ export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: En
     kind: "workload",
     spends: "reassignments",
     cites: ["kafka.reassignment-node"],
-    choices: replacements(
+    choices: listMoves(
       partitions.map((partition) => ({ partition })),
       brokers,
     ),
@@ -37,12 +37,12 @@ export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: En
   })
 
 /** The next data of the node. Null if the partition is listed already or has no state, or the new broker is not registered. */
-function withRequest(ensemble: Ensemble, state: Visible<ClusterState>, request: Request): Targets | null {
+function withRequest(ensemble: Ensemble, state: Visible<ClusterState>, request: Request): ReassignmentTargets | null {
   const { partition, to } = request
   const nodes = leaderTree(state, ensemble.replacedRules)?.nodes ?? {}
-  const listed = nodes[paths.reassignments]?.data as Targets | undefined
+  const listed = nodes[paths.reassignments]?.data as ReassignmentTargets | undefined
   if (listed?.[partition] || !nodes[paths.state(partition)] || !nodes[paths.brokerId(to)]) return null
   const topic = nodes[paths.topic(topicOf(partition))]?.data as StoredTopic
-  const target = replaced(targetReplicas(assignmentIn(topic, indexOf(partition))), request)
+  const target = applyMove(targetReplicas(assignmentIn(topic, indexOf(partition))), request)
   return target && { ...listed, [partition]: target }
 }

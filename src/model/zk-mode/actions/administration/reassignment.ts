@@ -12,7 +12,7 @@ import { topicOf } from "../../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../../broker/state.ts"
 import { assignmentOf } from "../../controller/assignments.ts"
 import { recordRequest, startReassignment } from "../../controller/reassignment-start.ts"
-import type { Controller } from "../../controller/state.ts"
+import type { ZkController } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { idleController } from "./serving-controller.ts"
@@ -27,7 +27,7 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
   const reassignmentAction = <C extends BrokerAndPartition>(
     name: string,
     choices: readonly C[],
-    targetOf: (controller: Pick<Controller, "topics">, choice: C) => readonly BrokerId[] | null,
+    targetOf: (controller: Pick<ZkController, "topics">, choice: C) => readonly BrokerId[] | null,
   ): Action<ClusterState> =>
     action<ClusterState, C>(name, {
       kind: "workload",
@@ -38,7 +38,7 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
         const controller = idleController(state, choice.broker)
         if (!controller?.states[choice.partition]) return false
         const target = targetOf(controller, choice)
-        return target !== null && refusalOf(kafka, controller, choice.partition, target) === null
+        return target !== null && validateTarget(kafka, controller, choice.partition, target) === null
       },
       effect(draft, choice) {
         const controller = draft.controllers[choice.broker]
@@ -47,8 +47,8 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
     })
 
   return [
-    reassignmentAction("ReassignReplica", replacements(choices, kafka.brokers), (controller, choice) =>
-      replaced(targetReplicas(assignmentOf(controller, choice.partition)), choice),
+    reassignmentAction("ReassignReplica", listMoves(choices, kafka.brokers), (controller, choice) =>
+      applyMove(targetReplicas(assignmentOf(controller, choice.partition)), choice),
     ),
     reassignmentAction("ReverseReplicas", choices, (controller, { partition }) => {
       const before = targetReplicas(assignmentOf(controller, partition))
@@ -62,7 +62,7 @@ export function reassignmentActions(kafka: ZkKafka): Action<ClusterState>[] {
 
 /** A cancellation is a reassignment to the original replicas. Null if there is nothing to cancel. */
 export function targetOfCancellation(
-  controller: Pick<Controller, "topics">,
+  controller: Pick<ZkController, "topics">,
   partition: PartitionName,
 ): BrokerId[] | null {
   const assignment = assignmentOf(controller, partition)
@@ -79,8 +79,8 @@ export function reassign(
   const controller = draft.controllers[broker]
   if (!controller) return "NOT_CONTROLLER"
   if (target === null) return "NO_REASSIGNMENT_IN_PROGRESS"
-  const refusal = refusalOf(kafka, controller, partition, target)
-  if (refusal !== null) return refusal
+  const error = validateTarget(kafka, controller, partition, target)
+  if (error !== null) return error
   recordRequest(draft, controller, partition, target)
   startReassignment(kafka, draft, broker, partition, target)
   // The controller stores the target, and then fails to raise a leader epoch that does not exist.
@@ -88,9 +88,9 @@ export function reassign(
 }
 
 /** The error with which the controller rejects a target. Added replicas must be alive (KafkaController.validateReplicas). */
-function refusalOf(
+function validateTarget(
   kafka: ZkKafka,
-  controller: Controller,
+  controller: ZkController,
   partition: PartitionName,
   target: readonly BrokerId[],
 ): string | null {
@@ -103,14 +103,14 @@ function refusalOf(
 }
 
 /** One replica moves to another broker. */
-export type Replacement = { readonly from: BrokerId; readonly to: BrokerId }
+export type ReplicaMove = { readonly from: BrokerId; readonly to: BrokerId }
 
 /** The replicas after a replacement, or null if it does not fit them. */
-export const replaced = (before: readonly BrokerId[], { from, to }: Replacement): BrokerId[] | null =>
+export const applyMove = (before: readonly BrokerId[], { from, to }: ReplicaMove): BrokerId[] | null =>
   before.includes(from) && !before.includes(to) ? before.map((broker) => (broker === from ? to : broker)) : null
 
 /** Each choice with each replacement. */
-export const replacements = <C>(choices: readonly C[], brokers: readonly BrokerId[]): (C & Replacement)[] =>
+export const listMoves = <C>(choices: readonly C[], brokers: readonly BrokerId[]): (C & ReplicaMove)[] =>
   choices.flatMap((choice) =>
     brokers.flatMap((from) => brokers.filter((to) => to !== from).map((to) => ({ ...choice, from, to }))),
   )
@@ -119,5 +119,5 @@ export const replacements = <C>(choices: readonly C[], brokers: readonly BrokerI
  * Before KIP-455 a request was a node in ZooKeeper with all its partitions. Nobody could write another one before the controller had
  * removed it.
  */
-const isBlocked = ({ behaviour }: ZkKafka, { reassignments }: Pick<Controller, "reassignments">): boolean =>
+const isBlocked = ({ behaviour }: ZkKafka, { reassignments }: Pick<ZkController, "reassignments">): boolean =>
   behaviour.runningReassignment === "final" && Object.keys(reassignments).length > 0

@@ -4,7 +4,7 @@ import { isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { canRequest, type Operation, request } from "../../../zookeeper/index.ts"
-import type { Controller } from "../../controller/state.ts"
+import type { ZkController } from "../../controller/state.ts"
 import type { ClusterState } from "../../state.ts"
 import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
 
@@ -13,7 +13,7 @@ export const servingController = (state: Visible<ClusterState>, broker: BrokerId
   isUp(state, broker) && canRequest(state, brokerProcess(broker)) ? state.controllers[broker] : null
 
 /** The same, if it handles no event at the moment. */
-export function idleController(state: Visible<ClusterState>, broker: BrokerId): Controller | null {
+export function idleController(state: Visible<ClusterState>, broker: BrokerId): ZkController | null {
   if (state.controllers[broker] === null) return null
   const controller = servingController(state, broker)
   return controller?.task === null ? controller : null

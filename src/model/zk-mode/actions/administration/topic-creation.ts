@@ -6,7 +6,7 @@ import { assignmentFunction } from "../../../broker/initial.ts"
 import { asksForMissing, recordReturn } from "../../../broker/missing-topics.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { liveBrokers } from "../../controller/context.ts"
-import type { Controller, StoredTopic } from "../../controller/state.ts"
+import type { StoredTopic, ZkController } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
@@ -71,7 +71,7 @@ function create(kafka: ZkKafka, draft: Draft<ClusterState>, { broker, topic, sta
 }
 
 /** A name is free only when the deletion of its last topic is complete (AdminZkClient.validateTopicCreate). */
-export const isNameTaken = ({ topics, deletions }: Controller, topic: TopicName): boolean =>
+export const isNameTaken = ({ topics, deletions }: ZkController, topic: TopicName): boolean =>
   topics[topic] !== undefined || deletions[topic] !== undefined
 
 /** Writes the nodes of a new topic. The controller learns of it through its watch. */

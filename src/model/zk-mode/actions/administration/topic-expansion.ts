@@ -55,7 +55,7 @@ const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
         return
       }
       const { version, ...stored } = known
-      const data = expandedTopic(kafka, topic, stored, liveBrokers(controller))
+      const data = addAllPartitions(kafka, topic, stored, liveBrokers(controller))
       writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data, version }])
     },
   })
@@ -75,12 +75,12 @@ export function expandStoredTopic(
   if (!controller || !found?.ok || !canRequest(draft, brokerProcess(broker))) return
   const stored = found.data as StoredTopic
   const live = liveBrokers(controller)
-  if (hasRoom(kafka, topic, stored) && expansionRefusal(stored, live) === null)
-    storeExpansion(draft, broker, topic, expandedTopic(kafka, topic, stored, live))
+  if (hasRoom(kafka, topic, stored) && validateExpansion(stored, live) === null)
+    storeExpansion(draft, broker, topic, addAllPartitions(kafka, topic, stored, live))
 }
 
 /** The error with which Kafka rejects more partitions. Without `replicas` it places them itself. */
-export function expansionRefusal(
+export function validateExpansion(
   stored: StoredTopic,
   live: readonly BrokerId[],
   replicas?: readonly BrokerId[],
@@ -117,7 +117,7 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
       const tree = leaderTree(draft, kafka.replacedRules)
       const node = tree?.nodes[paths.topic(topic)]
       if (!tree || !node) return
-      const expanded = expandedTopic(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))
+      const expanded = addAllPartitions(kafka, topic, node.data as StoredTopic, registeredBrokers(tree))
       const data = dropsTopicId(kafka.behaviour) ? { ...expanded, hasNoId: true } : expanded
       writeThroughLeader(draft, ensemble, null, { op: "setData", path: paths.topic(topic), data, version: -1 })
     },
@@ -138,7 +138,7 @@ const canExpand = (kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: 
 const replicationFactorOf = (stored: StoredTopic): number => targetReplicas(assignmentIn(stored, 0)).length
 
 /** The topic with all partitions that it can have. */
-function expandedTopic(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
+function addAllPartitions(kafka: ZkKafka, topic: TopicName, stored: StoredTopic, live: readonly BrokerId[]) {
   const count = partitionsAtMost(topicConfig(kafka, topic)) - stored.assignment.length
   return withPartitions(stored, placePartitions(kafka, stored, live, count))
 }

@@ -4,7 +4,7 @@ import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/a
 import { replicaName } from "../../../broker/names.ts"
 import { startLogAt } from "../../../broker/replica/log.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { affords } from "../../../budgets.ts"
+import { hasBudget } from "../../../budgets.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 import { stopBroker } from "./lifecycle.ts"
@@ -13,7 +13,7 @@ import { stopBroker } from "./lifecycle.ts"
 export function stopCleanly(kafka: ZkKafka, draft: Draft<ClusterState>, broker: BrokerId): void {
   stopBroker(kafka, draft, broker, "crashed")
   const stopped = draft.brokers[broker]
-  if (stopped && affords(draft, "interruptedLoads")) stopped.hasCleanShutdownFile = true
+  if (stopped && hasBudget(draft, "interruptedLoads")) stopped.hasCleanShutdownFile = true
 }
 
 /** A broker crashes during its start, after it has filled the indexes of its newest segments up with zeros. */

@@ -1,18 +1,18 @@
 import type { Draft } from "immer"
-import { freshBroker, type Processes, stopServing } from "../../../broker/actions/brokers/lifecycle.ts"
+import { type BrokerLifecycle, newBroker, stopServing } from "../../../broker/actions/brokers/lifecycle.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import type { StoredMetadata } from "../../../broker/stored-metadata.ts"
 import { drop } from "../../../network/channels.ts"
 import { startClient, stopClient } from "../../../zookeeper/index.ts"
-import { dropAnswers, dropRequests } from "../../controller/control-requests.ts"
-import type { AlterPartitionRequest } from "../../controller/state.ts"
+import { dropRequests, dropResponses } from "../../controller/control-requests.ts"
+import type { ReceivedAlterPartition } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { metadataInZooKeeper } from "../../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../../state.ts"
 
 /** The processes of a cluster with ZooKeeper. */
-export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> => ({
+export const processesWithZooKeeper = (kafka: ZkKafka): BrokerLifecycle<ClusterState> => ({
   start: startBroker,
   stop: (draft, broker, status) => stopBroker(kafka, draft, broker, status),
   noteLoss(draft, broker) {
@@ -24,7 +24,7 @@ export const processesWithZooKeeper = (kafka: ZkKafka): Processes<ClusterState> 
 /** Starts a broker's process with what is on its disks. */
 export function startBroker(draft: Draft<ClusterState>, broker: BrokerId): void {
   const mayLackRecords = draft.brokers[broker]?.mayLackRecords
-  draft.brokers[broker] = freshBroker()
+  draft.brokers[broker] = newBroker()
   if (mayLackRecords) markLoss(draft, broker)
   startClient(draft, brokerProcess(broker))
 }
@@ -51,7 +51,7 @@ export function stopBroker(
   drop(draft.controllerRequestChannels, process, process)
   for (const other of kafka.brokers) {
     dropRequests(draft, broker, other)
-    dropAnswers(draft, other, broker)
+    dropResponses(draft, other, broker)
     drop(draft.controllerRequestChannels, brokerProcess(other), process)
   }
 }
@@ -80,7 +80,7 @@ function withJoiningMembers(state: ClusterState): StoredMetadata {
   return { ...metadata, partitions }
 }
 
-const requestsInFlight = (state: ClusterState): Pick<AlterPartitionRequest, "partition" | "change">[] => [
+const requestsInFlight = (state: ClusterState): Pick<ReceivedAlterPartition, "partition" | "change">[] => [
   ...Object.values(state.controllerRequestChannels).flatMap((sent) =>
     sent.filter((one) => one.kind === "AlterPartition"),
   ),

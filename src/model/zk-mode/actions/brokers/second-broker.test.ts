@@ -4,7 +4,7 @@ import { epochsNeverFall } from "../../../../../properties/kafka/epochs-never-fa
 import { clusterOf, goOn, recordsAt } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
 import { storyOf } from "../../../../formats/trace/story.ts"
-import { freshBroker } from "../../../broker/index.ts"
+import { newBroker } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 
 const withReplicas = (replicationFactor: number) =>
@@ -50,7 +50,7 @@ test("an old leader with another broker in its ISR acknowledges nothing", () => 
 test("the new process starts without the epochs of the old one, and no property treats that as a fall", () => {
   const expired = run(model, model.initial, replacing[0], expiry)
   const after = run(model, expired, ["StartSecondBroker", { broker: 2 }])
-  const forgetful = { ...after, brokers: { ...after.brokers, 2: freshBroker() } }
+  const forgetful = { ...after, brokers: { ...after.brokers, 2: newBroker() } }
   const stepOf = (broker: number) => ({ action: "StartSecondBroker", choice: { broker } })
   expect(epochsNeverFall.broken(expired, forgetful, stepOf(2))).toBeNull()
   expect(epochsNeverFall.broken(expired, forgetful, stepOf(1))).toMatchObject({ broker: 2 })

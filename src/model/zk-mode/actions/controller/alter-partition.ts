@@ -66,7 +66,7 @@ export function alterPartitionActions(kafka: ZkKafka): Action<ClusterState>[] {
     guard(state, { broker, partition }) {
       const update = state.brokers[broker]?.isrUpdates[partition]
       if (update === undefined || !isServing(state, broker)) return false
-      return !mayBeAnswered(state, broker, partition, update) && wouldHelp(state, broker)
+      return !mayGetResponse(state, broker, partition, update) && wouldHelp(state, broker)
     },
     effect: (draft, { broker, partition }) => sendIsrChange(draft, broker, partition),
   })
@@ -97,7 +97,7 @@ const canHandleRequest = (state: Visible<ClusterState>, { broker, controller }: 
  * Whether a response can still arrive: the connection works, and the request or its response is on its way or being
  * handled.
  */
-function mayBeAnswered(
+function mayGetResponse(
   state: Visible<ClusterState>,
   broker: BrokerId,
   partition: PartitionName,

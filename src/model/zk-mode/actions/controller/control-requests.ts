@@ -5,7 +5,7 @@ import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { arriving, receive, send } from "../../../network/channels.ts"
+import { peekMessage, receive, send } from "../../../network/channels.ts"
 import { handleReplicaDeletion } from "../../controller/topic-deletion.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { type ControlMessage, epochDuringDelete } from "../../messages.ts"
@@ -34,8 +34,8 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
       cites: [...cites, "kafka.broker-epoch-check", "kafka.controller-epoch-check", "kafka.control-channel"],
       choices: pairs,
       guard: (state, { broker, controller }) =>
-        arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))?.kind === kind &&
-        isServing(state, broker),
+        peekMessage(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))?.kind ===
+          kind && isServing(state, broker),
       effect(draft, { broker, controller }) {
         const message = receive(draft.controlChannels, brokerProcess(controller), brokerProcess(broker))
         const request = message as Extract<ControlMessage, { kind: K }> & ControlRequest
@@ -120,7 +120,7 @@ export function controlRequestActions(kafka: ZkKafka): Action<ClusterState>[] {
     cites: ["kafka.topic-deletion", "kafka.stateless-replicas"],
     choices: pairs,
     guard: (state, { broker, controller }) =>
-      arriving(state.controlChannels, state.links, brokerProcess(broker), brokerProcess(controller))?.kind ===
+      peekMessage(state.controlChannels, state.links, brokerProcess(broker), brokerProcess(controller))?.kind ===
         "StopReplicaResponse" && isServing(state, controller),
     effect(draft, { broker, controller }) {
       const response = receive(draft.controlChannels, brokerProcess(broker), brokerProcess(controller))

@@ -4,7 +4,7 @@ import { type BrokerAndController, brokersAndControllers } from "../../../broker
 import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { arriving } from "../../../network/channels.ts"
+import { peekMessage } from "../../../network/channels.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { epochDuringDelete, type StopReplica } from "../../messages.ts"
 import { acceptsRequest } from "../../replica/accept-request.ts"
@@ -52,7 +52,7 @@ function nextStopReplica(
   state: Pick<Visible<ClusterState>, "controlChannels" | "links">,
   { broker, controller }: BrokerAndController,
 ): StopReplica | null {
-  const next = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
+  const next = peekMessage(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
   if (next?.kind !== "StopReplica") return null
   return next.partitions.every(({ leaderEpoch }) => leaderEpoch !== epochDuringDelete) ? next : null
 }

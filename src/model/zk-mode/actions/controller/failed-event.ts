@@ -5,7 +5,7 @@ import type { ZkKafka } from "../../kafka.ts"
 import type { ClusterState } from "../../state.ts"
 
 /** The next event that reaches a point fails there. The controller only logs the error (KafkaController.process). */
-const failure =
+const defineFailure =
   (name: string, budget: string, rule: string, points: readonly FailingPoint[]) =>
   (kafka: ZkKafka): Action<ClusterState> =>
     action<ClusterState, { readonly broker: BrokerId; readonly at: FailingPoint }>(name, {
@@ -21,7 +21,7 @@ const failure =
     })
 
 /** An event about brokers, topics or deletions fails. */
-export const failControllerEvent = failure("FailControllerEvent", "failedEvents", "kafka.failed-event", [
+export const failControllerEvent = defineFailure("FailControllerEvent", "failedEvents", "kafka.failed-event", [
   "brokers",
   "topics",
   "deletions",
@@ -29,6 +29,6 @@ export const failControllerEvent = failure("FailControllerEvent", "failedEvents"
 ])
 
 /** A reassignment fails after its replicas are stored, and before they learn of it. */
-export const failReassignment = failure("FailReassignment", "failedReassignments", "kafka.failed-reassignment", [
+export const failReassignment = defineFailure("FailReassignment", "failedReassignments", "kafka.failed-reassignment", [
   "reassignment",
 ])

@@ -10,7 +10,7 @@ import type { PartitionState } from "../../../broker/messages.ts"
 import { brokerProcess, replicaName } from "../../../broker/names.ts"
 import { applyPartitionState } from "../../../broker/replica/partition-state.ts"
 import type { BrokerId, DataPlane } from "../../../broker/state.ts"
-import { arriving, receive } from "../../../network/channels.ts"
+import { peekMessage, receive } from "../../../network/channels.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { acceptsRequest } from "../../replica/accept-request.ts"
 import type { ClusterState } from "../../state.ts"
@@ -27,7 +27,7 @@ export const failToCreateLog = (kafka: ZkKafka): Action<ClusterState> =>
     guard(state, { broker, controller, partition }) {
       if (state.replicas[replicaName(broker, partition)]) return false
       if (state.zkClients[brokerProcess(broker)]?.phase !== "expired" || !isServing(state, broker)) return false
-      const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
+      const request = peekMessage(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
       return (
         request?.kind === "LeaderAndIsr" &&
         request.partitions.some(

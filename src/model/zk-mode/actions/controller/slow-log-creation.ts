@@ -2,7 +2,7 @@ import { type Action, action } from "../../../../engine/model.ts"
 import { type BrokerAndPartition, brokersAndPartitions } from "../../../broker/actions/participants.ts"
 import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess, replicaName, topicOf } from "../../../broker/names.ts"
-import { arriving } from "../../../network/channels.ts"
+import { peekMessage } from "../../../network/channels.ts"
 import { canRequest } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
@@ -21,7 +21,12 @@ export const beginLogCreation = (kafka: ZkKafka): Action<ClusterState> =>
       if (state.replicas[replicaName(broker, partition)]) return false
       if (!isServing(state, broker) || !canRequest(state, brokerProcess(broker))) return false
       return kafka.brokers.some((controller) => {
-        const request = arriving(state.controlChannels, state.links, brokerProcess(controller), brokerProcess(broker))
+        const request = peekMessage(
+          state.controlChannels,
+          state.links,
+          brokerProcess(controller),
+          brokerProcess(broker),
+        )
         return request?.kind === "LeaderAndIsr" && request.partitions.some((next) => next.partition === partition)
       })
     },

@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { arriving, receive } from "../../../network/channels.ts"
+import { peekMessage, receive } from "../../../network/channels.ts"
 import type { Ensemble } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { isLinked } from "../connections.ts"
@@ -33,7 +33,7 @@ export const leaderHandles = <K extends FromLearner["kind"]>(
     cites,
     choices: leadersAndLearners(ensemble),
     guard: (state, { leader, learner }) => {
-      const packet = arriving(state.quorumChannels, state.links, serverProcess(learner), serverProcess(leader))
+      const packet = peekMessage(state.quorumChannels, state.links, serverProcess(learner), serverProcess(leader))
       if (packet === undefined || !isOf(packet, kinds) || !isLeading(state, leader)) return false
       const handler = state.peers[leader]?.learners[learner]
       return phases === null || (handler !== undefined && phases.includes(handler.phase))
@@ -76,7 +76,7 @@ export const learnerHandles = <K extends FromLeader["kind"]>(
 export function nextFromLeader(state: ZooKeeperView, learner: number): QuorumPacket | undefined {
   const leader = state.peers[learner]?.leader ?? null
   if (leader === null || !isLinked(state, learner, leader)) return undefined
-  return arriving(state.quorumChannels, state.links, serverProcess(leader), serverProcess(learner))
+  return peekMessage(state.quorumChannels, state.links, serverProcess(leader), serverProcess(learner))
 }
 
 const isOf = (packet: QuorumPacket, kinds: readonly string[]): boolean => kinds.includes(packet.kind)

@@ -4,7 +4,7 @@ import type { Observer } from "../src/oracle/history/follow/index.ts"
 import { newStateFinder, type Possible } from "../src/oracle/history/follow/possible-states.ts"
 import { type Events, newEventReader } from "../src/oracle/history/read/event-reader.ts"
 import type { HistoryEvent, Line } from "../src/oracle/history/read/line.ts"
-import type { Automaton } from "./trace-inclusion.ts"
+import type { TraceAutomaton } from "./trace-inclusion.ts"
 
 /** The most states that may explain one history. A larger set is an error, because dropping states could reject a valid history. */
 const statesMax = 10_000
@@ -22,7 +22,7 @@ interface Definition<E extends HistoryEvent, C, S extends object> extends Events
 }
 
 /** What matters of a history so far. */
-interface Told<E extends HistoryEvent, S> {
+interface HistoryPrefix<E extends HistoryEvent, S> {
   /** All states of the visible model that explain it. */
   readonly states: readonly Possible<S>[]
   readonly open: readonly Line<E>[]
@@ -33,49 +33,49 @@ interface Told<E extends HistoryEvent, S> {
 /**
  * The histories of one part of a system that its visible model allows. A label is the JSON text of the events of one step.
  */
-export function allowedHistories<E extends HistoryEvent, C, S extends object>(
+export function createHistoryAutomaton<E extends HistoryEvent, C, S extends object>(
   system: Definition<E, C, S>,
   config: unknown,
   part: string,
-): Automaton {
+): TraceAutomaton {
   const settings = system.settings.parse(config)
   const model = system.model(settings, part)
   const finder = newStateFinder(model, system.observer(settings, part), { keepsSteps: false })
-  const known: Told<E, S>[] = []
+  const known: HistoryPrefix<E, S>[] = []
   const numbers = new Map<string, number>()
   const memo = new Map<string, number | null>()
 
-  const textOf = (states: readonly Possible<S>[]): string => dataText(states.map(({ state }) => state))
+  const formatStates = (states: readonly Possible<S>[]): string => dataText(states.map(({ state }) => state))
 
-  function numberOf(told: Told<E, S>): number {
-    const text = `${textOf(told.states)} ${dataText(told.open)} ${told.last}`
+  function numberOf(prefix: HistoryPrefix<E, S>): number {
+    const text = `${formatStates(prefix.states)} ${dataText(prefix.open)} ${prefix.last}`
     const existing = numbers.get(text)
     if (existing !== undefined) return existing
     const number = known.length
-    known.push(told)
+    known.push(prefix)
     numbers.set(text, number)
     return number
   }
 
-  function after({ states, open, last }: Told<E, S>, line: Line<E>): Told<E, S> {
+  function applyLine({ states, open, last }: HistoryPrefix<E, S>, line: Line<E>): HistoryPrefix<E, S> {
     const next = finder.after(states, line, line.number, "thorough", statesMax)
     if (next === undefined) throw new RangeError("too many states explain this history")
     return {
       states: next,
       open:
         line.event.type === "invoke" ? [...open, line] : open.filter(({ number }) => number !== line.request?.number),
-      last: textOf(next) === textOf(states) ? last : Math.max(last, line.number, line.request?.number ?? 0),
+      last: formatStates(next) === formatStates(states) ? last : Math.max(last, line.number, line.request?.number ?? 0),
     }
   }
 
-  function afterAll(told: Told<E, S>, events: readonly unknown[]): Told<E, S> {
+  function applyEvents(prefix: HistoryPrefix<E, S>, events: readonly unknown[]): HistoryPrefix<E, S> {
     const reader = newEventReader<E>(system, { name: "run" })
-    for (const { event, number } of told.open) reader.read(event, number)
-    let next = told
+    for (const { event, number } of prefix.open) reader.read(event, number)
+    let next = prefix
     for (const event of events) {
       const number = Math.max(next.last, ...next.open.map((line) => line.number)) + 1
       const lines = event === endOfHistory ? [{ number, event: system.end as E }] : reader.read(event, number)
-      for (const line of lines) next = after(next, line)
+      for (const line of lines) next = applyLine(next, line)
     }
     return next
   }
@@ -87,10 +87,10 @@ export function allowedHistories<E extends HistoryEvent, C, S extends object>(
       const before = memo.get(key)
       if (before !== undefined) return before
       const events = JSON.parse(label) as readonly unknown[]
-      const told = afterAll(known[history] as Told<E, S>, events)
+      const prefix = applyEvents(known[history] as HistoryPrefix<E, S>, events)
       let next: number | null = null
       // The search can observe the end any number of times, so the end must not create a new history.
-      if (told.states.length > 0) next = events.includes(endOfHistory) ? history : numberOf(told)
+      if (prefix.states.length > 0) next = events.includes(endOfHistory) ? history : numberOf(prefix)
       memo.set(key, next)
       return next
     },

@@ -29,7 +29,7 @@ const kraftQuorum: ReplaceableRule = {
   needs: "kraft.grain: raft or voters",
 }
 
-export const rulesOfKraft = {
+export const replaceableKraftRules = {
   ...brokerRules,
   highWatermark: alsoRestatedBy(brokerRules.highWatermark, ["leaders-wait-for-eligible-replicas"]),
   acknowledge: alsoRestatedBy(brokerRules.acknowledge, ["eligible-replicas-are-complete"]),
@@ -49,7 +49,7 @@ const zabRules = {
   zabCommitQuorum: { restatedBy: [], needs: "a write to ZooKeeper" },
 } satisfies ReplaceableRules
 
-export const rulesOfZooKeeper = {
+export const replaceableZooKeeperRules = {
   ...zabRules,
   zabElectionQuorum: alsoRestatedBy(zabRules.zabElectionQuorum, ["majorities-have-a-leader"]),
   zabCommitQuorum: alsoRestatedBy(zabRules.zabCommitQuorum, ["majorities-have-a-leader"]),
@@ -58,7 +58,7 @@ export const rulesOfZooKeeper = {
 const requestedElections = ["preferred-replicas-lead", "allowed-elections-happen"]
 const availableInCluster = [...availableWithMajority, ...requestedElections, "reassignments-end"]
 
-export const rulesOfCluster = {
+export const replaceableClusterRules = {
   ...brokerRules,
   ...zabRules,
   electLeader: alsoRestatedBy(brokerRules.electLeader, requestedElections),

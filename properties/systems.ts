@@ -3,8 +3,8 @@ import { settingsWithKraft, settingsWithZooKeeper } from "../src/model/broker/kn
 import { newerFeatures } from "../src/model/broker/newer-features.ts"
 import { planClusterSweep } from "../src/model/broker/sweep.ts"
 import { groupsConfig, promptInGroups } from "../src/model/groups/config.ts"
-import { groupSettings, newerInGroups } from "../src/model/groups/known-settings.ts"
-import { consumerGroups, groupWorld, notesOnClients } from "../src/model/groups/model.ts"
+import { groupSettings, newerGroupFeatures } from "../src/model/groups/known-settings.ts"
+import { consumerGroups, createGroupSetup, describeClients } from "../src/model/groups/model.ts"
 import { kraftCluster, kraftClusterConfig, kraftTransactions } from "../src/model/kraft/index.ts"
 import { planQuorumSearch } from "../src/model/kraft/model.ts"
 import { listTimingNotes } from "../src/model/network/timing.ts"
@@ -25,23 +25,28 @@ import { administrationProperties } from "./administration/index.ts"
 import { compactionSystem } from "./compaction/system.ts"
 import { exactlyOnceSystem } from "./exactly-once/system.ts"
 import { groupProperties } from "./groups/index.ts"
-import { expectationsOf } from "./kafka/expectations.ts"
+import { createConditionalProperties } from "./kafka/expectations.ts"
 import { kafkaProperties } from "./kafka/index.ts"
-import { noticesFor } from "./kafka/lost-records.ts"
+import { createNotices } from "./kafka/lost-records.ts"
 import { kraftClusterProperties } from "./kraft/index.ts"
-import { needsOfGroups } from "./preconditions/consumer-groups.ts"
-import { byNeeds, needsOfCluster, needsOfKraft, needsOfZooKeeper } from "./preconditions/index.ts"
-import { needsOfTransactions } from "./preconditions/transactions.ts"
+import { consumerGroupPreconditions } from "./preconditions/consumer-groups.ts"
+import {
+  clusterPreconditions,
+  kraftPreconditions,
+  splitByPreconditions,
+  zooKeeperPreconditions,
+} from "./preconditions/index.ts"
+import { oneLogPreconditions } from "./preconditions/transactions.ts"
 import { publishedProperties, validHighWatermark } from "./published/index.ts"
 import { kip966Properties } from "./published/kip-966/index.ts"
 import { kraftProperties } from "./published/kraft/index.ts"
 import { publishedTxnProperties } from "./published/transactions/index.ts"
 import { zabProperties } from "./published/zab/index.ts"
-import { rulesOfCluster, rulesOfKraft, rulesOfZooKeeper } from "./replaceable-rules.ts"
+import { replaceableClusterRules, replaceableKraftRules, replaceableZooKeeperRules } from "./replaceable-rules.ts"
 import { clusterFitting, ensembleFitting, groupsFitting, transactionsFitting } from "./trace-fitting.ts"
 import { transactionProperties } from "./transactions/index.ts"
 import { transactionsOnReplicas } from "./transactions/on-replicas.ts"
-import { zooKeeperPropertiesOf } from "./zookeeper/index.ts"
+import { createZooKeeperProperties } from "./zookeeper/index.ts"
 import { notGuaranteed } from "./zookeeper/not-guaranteed.ts"
 
 const withAcks1 = <C extends { readonly kafka: { readonly acks: readonly string[] } }>(config: C): C =>
@@ -64,7 +69,7 @@ export const systems: readonly System[] = [
     knownSettings: [...settingsWithZooKeeper, ...settingsBeforeKip890, ...zooKeeperSettings("zookeeper.servers")],
     newerFeatures,
     model: cluster,
-    replaceableRules: rulesOfCluster,
+    replaceableRules: replaceableClusterRules,
     assumes: javaClients,
     revision: () => 8,
     notes: listTimingNotes,
@@ -76,16 +81,16 @@ export const systems: readonly System[] = [
         ["zookeeper", "control"],
         ["zookeeper", "fetches"],
       ]),
-    ...byNeeds(
+    ...splitByPreconditions(
       (config, rules) => [
-        ...zooKeeperPropertiesOf(config.zookeeper, rules),
+        ...createZooKeeperProperties(config.zookeeper, rules),
         ...kafkaProperties,
-        ...noticesFor(config),
-        ...expectationsOf(config, (probing) => cluster(probing, rules)),
+        ...createNotices(config),
+        ...createConditionalProperties(config, (probing) => cluster(probing, rules)),
         ...administrationProperties,
         ...transactionsOnReplicas(clusterTransactions(config, rules)),
       ],
-      needsOfCluster,
+      clusterPreconditions,
     ),
   }),
   system({
@@ -101,7 +106,7 @@ export const systems: readonly System[] = [
     newerFeatures,
     startsWith: { because: "KRaft was not for production before 3.3; the model `cluster` has ZooKeeper" },
     model: kraftCluster,
-    replaceableRules: rulesOfKraft,
+    replaceableRules: replaceableKraftRules,
     assumes: javaClients,
     impliedBySteps: { AssignReplicasToDirs: { diskReports: "ownStep" } },
     revision: () => 8,
@@ -115,13 +120,13 @@ export const systems: readonly System[] = [
         ["control", "elections"],
         ["fetches", "elections"],
       ]),
-    ...byNeeds(
+    ...splitByPreconditions(
       (config, rules) => [
         ...kraftClusterProperties(config),
-        ...expectationsOf(config, (probing) => kraftCluster(probing, rules)),
+        ...createConditionalProperties(config, (probing) => kraftCluster(probing, rules)),
         ...transactionsOnReplicas(kraftTransactions(config, rules)),
       ],
-      needsOfKraft,
+      kraftPreconditions,
     ),
   }),
   system({
@@ -132,7 +137,7 @@ export const systems: readonly System[] = [
     profileAt: ["zookeeper"],
     knownSettings: zooKeeperSettings("servers"),
     model: zooKeeper,
-    replaceableRules: rulesOfZooKeeper,
+    replaceableRules: replaceableZooKeeperRules,
     revision: (config) => (config?.zookeeper.grain === "server" ? 4 : config?.zookeeper.grain === "zab" ? 1 : 0),
     storedTraces: ensembleFitting,
     sweep: () => ({ work: { transactions: 1, writes: 1 } }),
@@ -141,9 +146,9 @@ export const systems: readonly System[] = [
       config?.zookeeper.grain === "zab"
         ? { work: { timeouts: 2 }, about: "with timeouts, and elections in one step" }
         : undefined,
-    ...byNeeds(
-      ({ zookeeper }, rules) => [...zooKeeperPropertiesOf(zookeeper, rules), ...notGuaranteed],
-      needsOfZooKeeper,
+    ...splitByPreconditions(
+      ({ zookeeper }, rules) => [...createZooKeeperProperties(zookeeper, rules), ...notGuaranteed],
+      zooKeeperPreconditions,
     ),
   }),
   system({
@@ -162,7 +167,7 @@ export const systems: readonly System[] = [
     promptGroups: ["partitions", "answers", "verification", "coordinator"],
     storedTraces: transactionsFitting,
     sweep: oneLogSweep,
-    ...byNeeds((config) => transactionProperties(oneLogTransactions(config)), needsOfTransactions),
+    ...splitByPreconditions((config) => transactionProperties(oneLogTransactions(config)), oneLogPreconditions),
   }),
   system({
     name: "consumer-groups",
@@ -173,17 +178,17 @@ export const systems: readonly System[] = [
     profileAt: ["kafka"],
     profileDecides: [["group"]],
     knownSettings: groupSettings,
-    newerFeatures: newerInGroups,
+    newerFeatures: newerGroupFeatures,
     model: consumerGroups,
     revision: () => 4,
-    notes: notesOnClients,
+    notes: describeClients,
     promptGroups: Object.keys(promptInGroups),
     storedTraces: groupsFitting,
     sweep: ({ prompt }) => ({
       work: { consumerStarts: 2 },
       settings: [{ prompt: [...new Set([...prompt, "log", "requests", "answers", "polls"])] }],
     }),
-    ...byNeeds((config) => groupProperties(groupWorld(config)), needsOfGroups),
+    ...splitByPreconditions((config) => groupProperties(createGroupSetup(config)), consumerGroupPreconditions),
   }),
   exactlyOnceSystem,
   compactionSystem,

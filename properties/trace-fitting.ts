@@ -19,24 +19,24 @@ const anyWithin =
   (allowed: string, wanted: string) =>
     allowed === widest ? wanted : allowed
 
-const ofTiming = { prompt: union, inFlight: anyWithin("either") }
+const timingNarrowings = { prompt: union, inFlight: anyWithin("either") }
 
-const ofZooKeeper = {
+const zooKeeperNarrowings = {
   "zookeeper.snapshotTransfer": anyWithin("fuzzy"),
   "zookeeper.newLeaderSteps": anyWithin("stepwise"),
   "zookeeper.election": anyWithin("fast"),
   "zookeeper.lateAnswers": anyWithin("kept"),
 }
 
-const ofTransactions = { "transactions.producers": prefix, "transactions.inputs": atMost }
+const transactionNarrowings = { "transactions.producers": prefix, "transactions.inputs": atMost }
 
 /** For Kafka in both modes. */
 export const clusterFitting: TraceFitting = {
   sizes: ["kafka.brokers", "kafka.topics.orders.replicationFactor", "transactions.application"],
   narrowings: {
-    ...ofTiming,
-    ...ofZooKeeper,
-    ...ofTransactions,
+    ...timingNarrowings,
+    ...zooKeeperNarrowings,
+    ...transactionNarrowings,
     "kafka.clients": atMost,
     "kafka.acks": subset,
     "kafka.produceRequests": atMost,
@@ -48,17 +48,17 @@ export const clusterFitting: TraceFitting = {
 
 export const ensembleFitting: TraceFitting = {
   sizes: ["servers", "zookeeper.grain"],
-  narrowings: { ...ofTiming, ...ofZooKeeper, clients: atMost },
+  narrowings: { ...timingNarrowings, ...zooKeeperNarrowings, clients: atMost },
 }
 
 export const transactionsFitting: TraceFitting = {
   sizes: ["transactions.application"],
-  narrowings: { ...ofTiming, ...ofTransactions },
+  narrowings: { ...timingNarrowings, ...transactionNarrowings },
 }
 
 export const groupsFitting: TraceFitting = {
   sizes: ["consumers.a.protocol", "consumers.a.client", "consumers.a.handler"],
-  narrowings: { ...ofTiming, consumers: sameNames },
+  narrowings: { ...timingNarrowings, consumers: sameNames },
 }
 
 export const compactionFitting: TraceFitting = {

@@ -4,17 +4,17 @@ import { take } from "../src/engine/walk.ts"
 import { invariant } from "../src/support/errors.ts"
 
 /** What an observer sees of a step, or null if it sees nothing. */
-export type Seen<S> = (before: S, step: EnabledStep<S>, after: S) => string | null
+export type StepObserver<S> = (before: S, step: EnabledStep<S>, after: S) => string | null
 
 /** What can be seen of something: each of its states, by number, stands for all that was seen so far. */
-export interface Automaton {
+export interface TraceAutomaton {
   readonly start: number
   /** The state after another observation, or null if that cannot be seen here. */
   after(state: number, label: string): number | null
 }
 
 /** Whether everything that an observer can see of one model can also be seen of another. */
-export interface Inclusion {
+export interface InclusionResult {
   /**
    * A shortest sequence that can be seen of the first model and not of the second, or null. Its last element is the one
    * that the second model does not allow.
@@ -32,24 +32,27 @@ export interface Inclusion {
  * in after the same observations (a subset construction, built on demand). It stops at the first observation that
  * leaves no such state. No shorter sequence of observations does that.
  */
-export const traceInclusion = <S extends object>(fine: Model<S>, coarse: Model<S>, seen: Seen<S>): Inclusion =>
-  inclusionIn(fine, deterministic(graphOf(coarse, seen)), seen)
+export const checkTraceInclusion = <S extends object>(
+  fine: Model<S>,
+  coarse: Model<S>,
+  observe: StepObserver<S>,
+): InclusionResult => checkInclusion(fine, determinise(buildGraph(coarse, observe)), observe)
 
 /** The same for anything else that tells what can be seen. `atEnd` is what can be seen of a state without a next step. */
-export function inclusionIn<S extends object>(
+export function checkInclusion<S extends object>(
   fine: Model<S>,
-  second: Automaton,
-  seen: Seen<S>,
+  second: TraceAutomaton,
+  observe: StepObserver<S>,
   atEnd?: (last: S) => string | null,
-): Inclusion {
-  const first = graphOf(fine, seen, atEnd)
+): InclusionResult {
+  const first = buildGraph(fine, observe, atEnd)
   const found = [{ state: 0, set: second.start, parent: -1, label: null as string | null }]
   const known = new Set([`0 ${second.start}`])
   for (let at = 0; at < found.length; at += 1) {
     const { state, set } = found[at] as (typeof found)[number]
     for (const { to, label } of first(state)) {
       const next = label === null ? set : second.after(set, label)
-      if (next === null) return { excluded: [...labelsTo(found, at), label ?? ""], pairs: found.length }
+      if (next === null) return { excluded: [...collectLabels(found, at), label ?? ""], pairs: found.length }
       const key = `${to} ${next}`
       if (known.has(key)) continue
       known.add(key)
@@ -68,12 +71,12 @@ interface Edge {
  * The states of a model by number, starting with 0 for the initial one, with the observations on the way to the next
  * states.
  */
-function graphOf<S extends object>(
+function buildGraph<S extends object>(
   model: Model<S>,
-  seen: Seen<S>,
+  observe: StepObserver<S>,
   atEnd: (last: S) => string | null = () => null,
 ): (state: number) => readonly Edge[] {
-  const numberOf = numbering()
+  const numberOf = newStateNumbering()
   const states = [model.initial]
   numberOf(model.initial)
   const edges: (readonly Edge[])[] = []
@@ -83,7 +86,7 @@ function graphOf<S extends object>(
       const after = take(before, step)
       const to = numberOf(after)
       states[to] ??= after
-      return { to, label: seen(before, step, after) }
+      return { to, label: observe(before, step, after) }
     })
     return next.length > 0 ? next : [{ to: number, label: atEnd(before) }]
   }
@@ -99,7 +102,7 @@ function graphOf<S extends object>(
  * Numbers states. The history is left out, because no step depends on it. Parts that states share are compared only
  * once.
  */
-function numbering(): (state: object) => number {
+function newStateNumbering(): (state: object) => number {
   const { idOf } = newIntern()
   const numbers = new Map<string, number>()
   return (state) => {
@@ -115,12 +118,12 @@ function numbering(): (state: object) => number {
  * The model as a deterministic automaton: each of its states is the set of states that the model can be in after the
  * same observations.
  */
-function deterministic(graph: (state: number) => readonly Edge[]): Automaton {
+function determinise(graph: (state: number) => readonly Edge[]): TraceAutomaton {
   const sets: (readonly number[])[] = []
   const numbers = new Map<string, number>()
   const memo = new Map<string, number | null>()
   const numberOf = (from: Iterable<number>): number => {
-    const members = [...unseen(graph, from)].sort((a, b) => a - b)
+    const members = [...followHiddenSteps(graph, from)].sort((a, b) => a - b)
     const text = members.join(" ")
     const number = numbers.get(text) ?? sets.length
     numbers.set(text, number)
@@ -142,13 +145,16 @@ function deterministic(graph: (state: number) => readonly Edge[]): Automaton {
 }
 
 /** All states that can be reached from some states without an observation. */
-function unseen(graph: (state: number) => readonly Edge[], from: Iterable<number>): ReadonlySet<number> {
+function followHiddenSteps(graph: (state: number) => readonly Edge[], from: Iterable<number>): ReadonlySet<number> {
   const reached = new Set(from)
   for (const state of reached) for (const { to, label } of graph(state)) if (label === null) reached.add(to)
   return reached
 }
 
-function labelsTo(found: readonly { readonly parent: number; readonly label: string | null }[], at: number): string[] {
+function collectLabels(
+  found: readonly { readonly parent: number; readonly label: string | null }[],
+  at: number,
+): string[] {
   const labels: string[] = []
   for (let one = found[at]; one !== undefined; one = found[one.parent])
     if (one.label !== null) labels.unshift(one.label)

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { wrongModelOf } from "../properties/mutants/index.ts"
+import { findMutant } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
 import type { Property } from "../src/engine/index.ts"
 import { configsByGrain } from "../src/formats/spec/grains.ts"
@@ -104,6 +104,6 @@ const code = (text: string): string => `\`${text}\``
 
 /** A name leads to the trace of a mutant that violates the property. */
 function linked({ name, says }: Pick<Row, "name" | "says">): string {
-  const wrong = wrongModelOf({ name, says })
+  const wrong = findMutant({ name, says })
   return wrong === undefined ? code(name) : `[${code(name)}](../../traces/${wrong.system}/${name}.yaml)`
 }

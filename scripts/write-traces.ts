@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { judged, type WrongModel, wrongModels } from "../properties/mutants/index.ts"
+import { createMutantCheck, type PropertyMutant, propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
 import { pairOf } from "../src/commands/bugs/pair.ts"
 import { bugTraceAgain, foundTraceText } from "../src/commands/bugs/trace.ts"
@@ -18,7 +18,7 @@ import { packageRoot } from "../src/support/package-root.ts"
  */
 try {
   const bugs = readBugs(join(packageRoot, "spec/bugs"))
-  const plan = tracePlan(packageRoot, { wrongModels, bugs }, process.argv.slice(2))
+  const plan = tracePlan(packageRoot, { wrongModels: propertyMutants, bugs }, process.argv.slice(2))
   for (const { of, file } of plan.wrongModels) write(file, () => ofWrongModel(of, file))
   for (const { of, file } of plan.bugs) write(file, (recorded) => ofBug(of, recorded))
   if (plan.wrongModels.length + plan.bugs.length === 0) console.log("No trace is missing.")
@@ -43,8 +43,8 @@ function write(file: string, textFor: (recorded: string) => string | null): void
   console.log(`${file}: ${text === recorded ? "unchanged" : "written"}`)
 }
 
-function ofWrongModel(wrongModel: WrongModel, file: string): string | null {
-  const { system, config, model, property } = judged(wrongModel, "wrong")
+function ofWrongModel(wrongModel: PropertyMutant, file: string): string | null {
+  const { system, config, model, property } = createMutantCheck(wrongModel, "wrong")
   const random = wrongModel.isRare
     ? null
     : explore(model, [property], { runs: 8_000, depth: 80, seed: 1, healEvery: 1 })

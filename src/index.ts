@@ -5,7 +5,7 @@
  * does the same inside a test, and `exhaustive` visits every reachable state. `replay` runs a trace.
  */
 
-export { copyOf as replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
+export { replicaOf, storedMetadata as committedMetadata } from "../properties/kafka/stored-partitions.ts"
 export * from "../properties/views/partitions.ts"
 export * from "../properties/views/quorum.ts"
 export { zooKeeperProperties } from "../properties/zookeeper/index.ts"

@@ -2,33 +2,33 @@ import { frozen } from "../src/engine/data.ts"
 import { textCodec } from "../src/model/groups/codec.ts"
 import { type CoordinatorRules, coordinatorBehaviour } from "../src/model/groups/coordinator/behaviour.ts"
 import { decide } from "../src/model/groups/coordinator/decide.ts"
-import type { GroupRecord, Groups } from "../src/model/groups/coordinator/records.ts"
+import type { GroupRecord, GroupsById } from "../src/model/groups/coordinator/records.ts"
 import type {
+  AddressedGroupResponse,
   ConsumerGroupHeartbeat,
-  GroupAnswer,
   GroupInput,
   JoinGroup,
 } from "../src/model/groups/coordinator/requests.ts"
 
 /** A coordinator whose log commits at once. */
 export function newCoordinator(rules: Partial<CoordinatorRules> = {}, partitions = ["t-0", "t-1"]) {
-  const it = { groups: {} as Groups, log: [] as GroupRecord[], ask }
-  function ask(ticket: string, input: GroupInput, groupId = "g"): readonly GroupAnswer[] {
+  const it = { groups: {} as GroupsById, log: [] as GroupRecord[], ask }
+  function ask(connectionId: string, input: GroupInput, groupId = "g"): readonly AddressedGroupResponse[] {
     const context = {
       rules: { ...coordinatorBehaviour.parse({}), ...rules },
       codec: textCodec,
       partitions,
       groupId,
-      ticket,
-      newMemberId: ticket,
+      connectionId,
+      newMemberId: connectionId,
       mayAssign: true,
       compile: (regex: string) =>
         regex === "(" ? null : { matches: (topic: string) => new RegExp(`^(${regex})$`).test(topic) },
     }
-    const { groups, records, answers, deferred } = frozen(decide(context, it.groups, input))
+    const { groups, records, responses, deferred } = frozen(decide(context, it.groups, input))
     it.groups = groups
     it.log.push(...records)
-    return [...answers, ...deferred.flatMap((one) => ("to" in one ? [one] : ask("", one, groupId)))]
+    return [...responses, ...deferred.flatMap((one) => ("to" in one ? [one] : ask("", one, groupId)))]
   }
   return it
 }

@@ -4,22 +4,22 @@ import { heal } from "../src/engine/healing.ts"
 import { changed, initialState, type Model, type Property, replay } from "../src/engine/index.ts"
 import { brokenAt } from "../src/formats/trace/judge.ts"
 import { groupsConfig, promptInGroups } from "../src/model/groups/config.ts"
-import { consumerGroups, groupWorld } from "../src/model/groups/model.ts"
-import type { Grouped, GroupWorld } from "../src/model/groups/state.ts"
+import { consumerGroups, createGroupSetup } from "../src/model/groups/model.ts"
+import type { GroupModelState, GroupSetup } from "../src/model/groups/state.ts"
 import { invariant } from "../src/support/errors.ts"
 
 /** A consumer group that a test moves step by step. Everything is prompt except `slow`. */
 export class GroupRun {
-  readonly world: GroupWorld
-  readonly model: Model<Grouped>
-  state: Grouped
+  readonly world: GroupSetup
+  readonly model: Model<GroupModelState>
+  state: GroupModelState
 
   constructor(given: object, ...slow: string[]) {
     const config = groupsConfig.parse({
       ...given,
       prompt: Object.keys(promptInGroups).filter((kind) => !slow.includes(kind)),
     })
-    this.world = groupWorld(config)
+    this.world = createGroupSetup(config)
     this.model = consumerGroups(config)
     this.state = initialState(this.model)
   }
@@ -39,7 +39,7 @@ export class GroupRun {
   }
 
   /** Does what only a mutant would do. */
-  forge(change: (draft: Draft<Grouped>, world: GroupWorld) => void): this {
+  forge(change: (draft: Draft<GroupModelState>, world: GroupSetup) => void): this {
     this.state = changed(this.state, (draft) => void change(draft, this.world))
     return this
   }

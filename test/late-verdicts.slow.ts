@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { orders, small } from "../properties/mutants/small-clusters.ts"
+import { orders, smallConfig } from "../properties/mutants/small-clusters.ts"
 import { systems } from "../properties/systems.ts"
 import { noKraftBudgets } from "../src/model/kraft/index.ts"
 import { fileIn, quorate, toyDemonstration, toyRoot } from "./toy-io.ts"
@@ -21,7 +21,7 @@ function check(model: string, config: object, properties: readonly string[], ...
 const kafka = { brokers: 2, clients: 1, consumer: "idle", topics: orders(2, 1) }
 const prompt = ["clients", "control", "fetches", "checkpoints"]
 const cluster = (budgets: Record<string, number>, more: object = {}): object =>
-  small(2, 1, budgets, { kafka, prompt: [...prompt, "zookeeper"], late: 1, ...more })
+  smallConfig(2, 1, budgets, { kafka, prompt: [...prompt, "zookeeper"], late: 1, ...more })
 const kraft = (budgets: Record<string, number>, more: object = {}): object => ({
   kafka,
   prompt,

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { zooKeeperPropertiesOf } from "../properties/zookeeper/index.ts"
+import { createZooKeeperProperties } from "../properties/zookeeper/index.ts"
 import { heal } from "../src/engine/healing.ts"
 import {
   applyStep,
@@ -68,7 +68,7 @@ function configure(system: System, given: { readonly budgets: object; readonly [
 function expectViolation(name: string, given: Parameters<typeof configure>[1], rules: Rules, property: string): void {
   const system = systemNamed(name)
   const config = configure(system, given)
-  const all = name === "zookeeper" ? zooKeeperPropertiesOf({ grain: "atomic" }, rules) : system.properties(config)
+  const all = name === "zookeeper" ? createZooKeeperProperties({ grain: "atomic" }, rules) : system.properties(config)
   const properties = all.filter((one) => one.name === property) as Property<object>[]
   const model = extendSystem(system, { rules }).model(config)
   const { violation } = explore(model, properties, { runs: 3000, extraRuns: 0, depth: 60 })

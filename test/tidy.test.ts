@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { wrongModels } from "../properties/mutants/index.ts"
+import { propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
 import { configsByGrain } from "../src/formats/spec/grains.ts"
 import { readRules } from "../src/formats/spec/rules.ts"
@@ -83,7 +83,7 @@ describe("properties", () => {
   const names = [...new Set(properties.map(({ name }) => name))]
 
   test("every wrong model is about an existing property", () => {
-    expect(wrongModels.map(({ property }) => property).filter((property) => !names.includes(property))).toEqual([])
+    expect(propertyMutants.map(({ property }) => property).filter((property) => !names.includes(property))).toEqual([])
   })
 })
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { wrongModels } from "../properties/mutants/index.ts"
+import { propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
 import { tracePlan } from "../src/commands/bugs/trace-plan.ts"
 import { readBugs } from "../src/formats/spec/bugs.ts"
@@ -14,7 +14,7 @@ const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
 
 test("there is a trace for every wrong model and for every bug, and no other", () => {
-  const plan = tracePlan(packageRoot, { wrongModels, bugs: readBugs(join(packageRoot, "spec/bugs")) })
+  const plan = tracePlan(packageRoot, { wrongModels: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
   expect(plan, "npm run traces").toEqual({ wrongModels: [], bugs: [], orphans: [] })
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judged, wrongModels } from "../properties/mutants/index.ts"
+import { createMutantCheck, propertyMutants } from "../properties/mutants/index.ts"
 import { examineChoice } from "../scripts/bench/blind/examine.ts"
 import { explore } from "../src/engine/index.ts"
 
@@ -15,10 +15,10 @@ test.each([
   expect(examineChoice(scenario, set, 1).property).toBe(property)
 })
 
-test.each(wrongModels.filter(({ set }) => set["kraft.votes"] === "twice"))(
+test.each(propertyMutants.filter(({ set }) => set["kraft.votes"] === "twice"))(
   "races alone find two leaders where $wrong",
   (wrong) => {
-    const { model, property } = judged(wrong, "wrong")
+    const { model, property } = createMutantCheck(wrong, "wrong")
     expect(explore(model, [property], { strategy: "races", runs: 5_000, seed: 1, extraRuns: 0 }).verdict).toBe(
       "violated",
     )

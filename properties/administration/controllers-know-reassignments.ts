@@ -3,7 +3,7 @@ import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { paths } from "../../src/model/zk-mode/index.ts"
 import { authoritativeTree } from "../../src/model/zookeeper/index.ts"
 import { storedPartitions } from "../kafka/stored-partitions.ts"
-import { openReassignment } from "../kafka/unhealed-brokers.ts"
+import { findOpenReassignment } from "../kafka/unhealed-brokers.ts"
 
 /** Kafka violates this property if a tool adds a request to an existing /admin/reassign_partitions (KAFKA-9478). */
 export const controllersKnowReassignments = afterHealing<ClusterState>({
@@ -12,7 +12,7 @@ export const controllersKnowReassignments = afterHealing<ClusterState>({
   cites: ["kafka.reassignment-node", "kafka.failed-reassignment"],
   broken(state) {
     const requested = Object.keys(authoritativeTree(state).nodes[paths.reassignments]?.data ?? {})
-    const begun = storedPartitions(state).filter((stored) => openReassignment(stored) !== null)
+    const begun = storedPartitions(state).filter((stored) => findOpenReassignment(stored) !== null)
     for (const partition of [...requested, ...begun.map((stored) => stored.partition)])
       if (Object.values(state.controllers).some((controller) => controller && !controller.reassignments[partition]))
         return { what: "a reassignment that the controller does not know", partition }

@@ -1,7 +1,7 @@
 import { afterHealing } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
-import { copyOf, storedMetadata, upBrokers } from "../kafka/stored-partitions.ts"
+import { replicaOf, storedMetadata, upBrokers } from "../kafka/stored-partitions.ts"
 
 /** A leader whose log has an old min.insync.replicas can acknowledge records that too few replicas hold. */
 export const newLogsGetChangedSettings = afterHealing<ClusterState>({
@@ -15,7 +15,7 @@ export const newLogsGetChangedSettings = afterHealing<ClusterState>({
       const configured = topics[topicOf(partition)]?.minInsyncReplicas ?? 1
       for (const broker of upBrokers(state)) {
         const used = state.brokers[broker]?.logSettings?.[partition] ?? configured
-        if (used !== configured && copyOf(state, stored, broker))
+        if (used !== configured && replicaOf(state, stored, broker))
           return { what: "a log with old settings", partition, broker, used, configured }
       }
     }

@@ -1,7 +1,7 @@
 import { whileFaultsStay } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { storedPartitions } from "../kafka/stored-partitions.ts"
-import { openReassignment } from "../kafka/unhealed-brokers.ts"
+import { findOpenReassignment } from "../kafka/unhealed-brokers.ts"
 
 /** Kafka violates this property if a target broker is down. A reassignment has no timeout. */
 export const reassignmentsEnd = whileFaultsStay<ClusterState>({
@@ -10,6 +10,6 @@ export const reassignmentsEnd = whileFaultsStay<ClusterState>({
   cites: ["kafka.reassignment"],
   broken: (state) =>
     storedPartitions(state)
-      .map(openReassignment)
+      .map(findOpenReassignment)
       .find((where) => where !== null) ?? null,
 })

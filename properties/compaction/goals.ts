@@ -4,40 +4,40 @@ import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import { batchesFrom } from "../../src/model/compaction/log.ts"
 import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
-import { type Needs, need } from "../preconditions/need.ts"
-import { runningReaders, wrongKeys } from "./facts.ts"
-import { passIn } from "./replicas.ts"
+import { definePrecondition, type Preconditions } from "../preconditions/need.ts"
+import { findWrongKeys, runningReaders } from "./facts.ts"
+import { findCleaningPass } from "./replicas.ts"
 
 /** A goal: a pass removes the last records of such a batch, and no later record has replaced them. */
-const expiry = (
+const defineExpiryGoal = (
   name: string,
   says: string,
-  isMeant: (batch: KeyedBatch, later: readonly KeyedBatch[]) => boolean,
+  matches: (batch: KeyedBatch, later: readonly KeyedBatch[]) => boolean,
 ): Property<State> =>
   sometimes<State>({
     name,
     says,
     reached(before, after, step) {
-      const pass = passIn(before, after, step)
+      const pass = findCleaningPass(before, after, step)
       const isGone = ({ first }: KeyedBatch): boolean =>
         !pass?.is.batches.find((one) => one.first === first)?.records.length
       return (
         pass?.was.batches.some(
           (one, at, all) =>
-            one.deleteHorizon && one.records.length > 0 && isGone(one) && isMeant(one, all.slice(at + 1)),
+            one.deleteHorizon && one.records.length > 0 && isGone(one) && matches(one, all.slice(at + 1)),
         ) === true
       )
     },
   })
 
 export const compactionGoals: readonly Property<State>[] = [
-  expiry(
+  defineExpiryGoal(
     "a-tombstone-expires",
     "The cleaner removes a tombstone after delete.retention.ms",
     ({ marker, records }, later) =>
       !marker && !later.some((batch) => batch.records.some(({ key }) => key === records[0]?.key)),
   ),
-  expiry(
+  defineExpiryGoal(
     "a-marker-expires",
     "The cleaner removes a transaction marker after delete.retention.ms",
     ({ marker }) => marker !== undefined,
@@ -59,7 +59,7 @@ export const compactionGoals: readonly Property<State>[] = [
     cites: ["compaction.tombstones"],
     reached: (_, state) =>
       runningReaders(state).some((reader) =>
-        wrongKeys(state, reader).some(({ latest }) => latest.value === null && reader.wasLateFor(latest.offset)),
+        findWrongKeys(state, reader).some(({ latest }) => latest.value === null && reader.wasLateFor(latest.offset)),
       ),
   }),
 ]
@@ -75,31 +75,31 @@ function expires(config: CompactionConfig, records: number, passes: number): boo
   return budgets.retentionPeriods > 0 && compacts(config, records, passes + others * (passes - 1))
 }
 
-const transactions = need<CompactionConfig>("a transactional producer", ({ kafka }) =>
+const transactions = definePrecondition<CompactionConfig>("a transactional producer", ({ kafka }) =>
   kafka.producers.includes("transactional"),
 )
 
-export const needsOfCompaction: Needs<CompactionConfig> = {
-  "a-tombstone-expires": need(
+export const compactionPreconditions: Preconditions<CompactionConfig> = {
+  "a-tombstone-expires": definePrecondition(
     "two records, two passes and a retention period",
     (config) => config.compaction.tombstones === "afterRetention" && expires(config, 2, 2),
   ),
-  "a-marker-expires": need(
+  "a-marker-expires": definePrecondition(
     "a transactional producer, two records, three passes and a retention period",
     (config) => config.kafka.producers.includes("transactional") && expires(config, 2, 3),
   ),
-  "a-follower-crosses-a-gap": need(
+  "a-follower-crosses-a-gap": definePrecondition(
     "two records, a pass, and a crash that does not stop writes",
     (config) =>
       compacts(config, 2, 1) &&
       config.budgets.brokerCrashes > 0 &&
       config.kafka.replicationFactor > config.kafka.minInsyncReplicas,
   ),
-  "followers-cross-gaps": need("no outageOrder", ({ kafka }) => kafka.outageOrder.length === 0),
-  "producers-are-remembered": need("an idempotent or transactional producer", ({ kafka }) =>
+  "followers-cross-gaps": definePrecondition("no outageOrder", ({ kafka }) => kafka.outageOrder.length === 0),
+  "producers-are-remembered": definePrecondition("an idempotent or transactional producer", ({ kafka }) =>
     kafka.producers.some((type) => type !== "plain"),
   ),
-  "a-slow-consumer-misses-a-tombstone": need(
+  "a-slow-consumer-misses-a-tombstone": definePrecondition(
     "a consumer, two records, two passes and a retention period",
     (config) => config.budgets.reads > 0 && expires(config, 2, 2),
   ),

@@ -2,18 +2,18 @@ import { always, type Property, type Where } from "../../src/engine/property.ts"
 import type { CompactionConfig } from "../../src/model/compaction/config.ts"
 import type { CompactedPartition as State } from "../../src/model/compaction/state.ts"
 import {
+  buildKeyTable,
+  type CompactionReader,
+  findStuckConsumer,
+  findWrongKeys,
+  listRecordsByOutcome,
   newReadersFor,
-  type Reader,
-  recordsThatAre,
   runningReaders,
   stableEnd,
-  stuckConsumer,
-  tableOf,
   type WrongKey,
-  wrongKeys,
 } from "./facts.ts"
 
-const placeOf = (wrong: WrongKey | undefined): Where | null =>
+const locateWrongKey = (wrong: WrongKey | undefined): Where | null =>
   wrong
     ? {
         reader: wrong.reader.reader,
@@ -27,28 +27,31 @@ const placeOf = (wrong: WrongKey | undefined): Where | null =>
 /** What read_committed consumers of a compacted topic rely on. */
 export function readerProperties(config: CompactionConfig): readonly Property<State>[] {
   const newReaders = newReadersFor(config)
-  const readers = (state: State): readonly Reader[] => [...newReaders(state), ...runningReaders(state)]
-  const allWrongKeys = (state: State): readonly WrongKey[] => readers(state).flatMap((one) => wrongKeys(state, one))
+  const readers = (state: State): readonly CompactionReader[] => [...newReaders(state), ...runningReaders(state)]
+  const findAllWrongKeys = (state: State): readonly WrongKey[] =>
+    readers(state).flatMap((one) => findWrongKeys(state, one))
   return [
     always<State>({
       name: "aborted-values-stay-hidden",
       says: "A read_committed consumer receives no record of an aborted or open transaction",
       cites: ["compaction.markers", "compaction.full-offset-map"],
-      broken: (state) => readers(state).flatMap((one) => hiddenRecordsOf(state, one))[0] ?? null,
+      broken: (state) => readers(state).flatMap((one) => findExposedRecords(state, one))[0] ?? null,
     }),
     always<State>({
       name: "latest-values-survive",
       says: "A consumer ends up with the latest acknowledged value of each key, unless retention has deleted it",
       cites: ["compaction.latest-value", "compaction.cleanable-range"],
-      broken: (state) => placeOf(allWrongKeys(state).find(({ latest }) => latest.value !== null)),
+      broken: (state) => locateWrongKey(findAllWrongKeys(state).find(({ latest }) => latest.value !== null)),
     }),
     always<State>({
       name: "deleted-keys-stay-deleted",
       says: "A consumer ends up without a deleted key, if it reaches the tombstone within delete.retention.ms",
       cites: ["compaction.tombstones", "compaction.independent-replicas"],
       broken: (state) =>
-        placeOf(
-          allWrongKeys(state).find(({ reader, latest }) => latest.value === null && !reader.wasLateFor(latest.offset)),
+        locateWrongKey(
+          findAllWrongKeys(state).find(
+            ({ reader, latest }) => latest.value === null && !reader.wasLateFor(latest.offset),
+          ),
         ),
     }),
     always<State>({
@@ -57,7 +60,7 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
       cites: ["compaction.markers", "compaction.last-batch", "compaction.next-offset"],
       broken(state) {
         const end = stableEnd(state)
-        const stuck = [...newReaders(state), ...stuckConsumer(config, state)].find(({ position }) => position < end)
+        const stuck = [...newReaders(state), ...findStuckConsumer(config, state)].find(({ position }) => position < end)
         return stuck ? { reader: stuck.reader, offset: stuck.position, end } : null
       },
     }),
@@ -67,15 +70,15 @@ export function readerProperties(config: CompactionConfig): readonly Property<St
       cites: ["compaction.independent-replicas", "compaction.epoch-starts"],
       broken(state) {
         const all = newReaders(state)
-        return all.flatMap((one) => all.flatMap((other) => differences(state, one, other)))[0] ?? null
+        return all.flatMap((one) => all.flatMap((other) => compareReaders(state, one, other)))[0] ?? null
       },
     }),
   ]
 }
 
-const hiddenRecordsOf = (state: State, { reader, received }: Reader): readonly Where[] =>
+const findExposedRecords = (state: State, { reader, received }: CompactionReader): readonly Where[] =>
   (["aborted", "open"] as const).flatMap((outcome) =>
-    recordsThatAre(state, outcome)
+    listRecordsByOutcome(state, outcome)
       .filter(({ offset, key, value }) =>
         received.some((one) => one.offset === offset && one.key === key && one.value === value),
       )
@@ -83,10 +86,10 @@ const hiddenRecordsOf = (state: State, { reader, received }: Reader): readonly W
   )
 
 /** Replicas apply retention at different times, so only later records count. */
-function differences({ history }: State, one: Reader, other: Reader): readonly Where[] {
+function compareReaders({ history }: State, one: CompactionReader, other: CompactionReader): readonly Where[] {
   if (one === other || one.position !== other.position) return []
-  const table = tableOf(other.received)
-  return [...tableOf(one.received).values()]
+  const table = buildKeyTable(other.received)
+  return [...buildKeyTable(one.received).values()]
     .filter(
       ({ offset, key, value }) => offset >= history.deletedBelow && value !== null && table.get(key)?.value !== value,
     )

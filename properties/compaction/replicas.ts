@@ -4,10 +4,10 @@ import type { KeyedBatch } from "../../src/model/compaction/batch.ts"
 import { type CompactedLog, producersOf } from "../../src/model/compaction/log.ts"
 import type { CompactionBroker } from "../../src/model/compaction/replication.ts"
 import { brokersOf, logOf, type CompactedPartition as State } from "../../src/model/compaction/state.ts"
-import { markerOf, recordsThatAre } from "./facts.ts"
+import { findMarker, listRecordsByOutcome } from "./facts.ts"
 
 /** The log that a step has compacted in a whole pass. */
-export function passIn(
+export function findCleaningPass(
   before: State,
   after: State,
   { action, choice }: Step,
@@ -51,12 +51,12 @@ export const replicaProperties: readonly Property<State>[] = [
     says: "A cleaning pass removes a transaction marker only if the log has no batch of that transaction",
     cites: ["compaction.markers", "compaction.marker-keys"],
     broken(before, after, step) {
-      const pass = passIn(before, after, step)
+      const pass = findCleaningPass(before, after, step)
       if (pass === null) return null
       const hasMarker = ({ batches }: CompactedLog, offset: number): boolean =>
         batches.some(({ first, records }) => first === offset && records.length > 0)
       for (const batch of pass.is.batches) {
-        const offset = batch.marker ? undefined : markerOf(after.written, batch)?.first
+        const offset = batch.marker ? undefined : findMarker(after.written, batch)?.first
         if (offset && hasMarker(pass.was, offset) && !hasMarker(pass.is, offset))
           return { broker: pass.broker, offset, data: batch.first }
       }
@@ -68,7 +68,7 @@ export const replicaProperties: readonly Property<State>[] = [
     says: "A cleaning pass leaves at most one record per key, no aborted record, and no tombstone whose time is up",
     cites: ["compaction.latest-value", "compaction.tombstones"],
     broken(before, after, step) {
-      const pass = passIn(before, after, step)
+      const pass = findCleaningPass(before, after, step)
       if (pass === null) return null
       const tail = pass.is.batches.filter(({ first, marker }) => !marker && first < pass.is.dirtyFrom)
       const isDue = ({ deleteHorizon }: KeyedBatch): boolean =>
@@ -76,7 +76,7 @@ export const replicaProperties: readonly Property<State>[] = [
       const records = tail.flatMap((batch) => batch.records)
       const [obsolete] = [
         ...records.filter(({ key, offset }) => records.some((one) => one.key === key && one.offset > offset)),
-        ...recordsThatAre(after, "aborted").filter(({ offset }) => records.some((one) => one.offset === offset)),
+        ...listRecordsByOutcome(after, "aborted").filter(({ offset }) => records.some((one) => one.offset === offset)),
         ...tail.filter(isDue).flatMap((batch) => batch.records.filter(({ value }) => value === null)),
       ]
       return obsolete ? { broker: pass.broker, offset: obsolete.offset } : null

@@ -2,9 +2,9 @@ import { type System, system } from "../../src/formats/spec/system.ts"
 import { compactionConfig, listPolicyNotes } from "../../src/model/compaction/config.ts"
 import { compactionSettings } from "../../src/model/compaction/known-settings.ts"
 import { compaction } from "../../src/model/compaction/model.ts"
-import { byNeeds } from "../preconditions/need.ts"
+import { splitByPreconditions } from "../preconditions/need.ts"
 import { compactionFitting } from "../trace-fitting.ts"
-import { compactionGoals, needsOfCompaction } from "./goals.ts"
+import { compactionGoals, compactionPreconditions } from "./goals.ts"
 import { readerProperties } from "./readers.ts"
 import { replicaProperties } from "./replicas.ts"
 
@@ -29,5 +29,8 @@ export const compactionSystem: System = system({
     settings: kafka.producers.toSorted().map((type) => ({ "kafka.producers": [type], "kafka.keys": 1 })),
     about: "with one producer and one key",
   }),
-  ...byNeeds((config) => [...readerProperties(config), ...replicaProperties, ...compactionGoals], needsOfCompaction),
+  ...splitByPreconditions(
+    (config) => [...readerProperties(config), ...replicaProperties, ...compactionGoals],
+    compactionPreconditions,
+  ),
 })

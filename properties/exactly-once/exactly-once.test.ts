@@ -3,7 +3,7 @@ import { heal } from "../../src/engine/healing.ts"
 import { exhaustive, replay } from "../../src/engine/index.ts"
 import { exactlyOnceConfig, promptInExactlyOnce } from "../../src/model/groups/exactly-once/config.ts"
 import { exactlyOnce } from "../../src/model/groups/exactly-once/model.ts"
-import { type ExactlyOnce, exactlyOnceWorld } from "../../src/model/groups/exactly-once/world.ts"
+import { createExactlyOnceSetup, type ExactlyOnceState } from "../../src/model/groups/exactly-once/world.ts"
 import { exactlyOnceProperties } from "./index.ts"
 
 /** Two instances, one record and one pause. */
@@ -21,7 +21,7 @@ function application(instance: object, budgets: object = {}) {
       ...budgets,
     },
   })
-  const properties = exactlyOnceProperties(exactlyOnceWorld(config)).filter(({ kind }) => kind !== "sometimes")
+  const properties = exactlyOnceProperties(createExactlyOnceSetup(config)).filter(({ kind }) => kind !== "sometimes")
   return { model: exactlyOnce(config), properties }
 }
 
@@ -44,7 +44,7 @@ test("a new coordinator loads a pending offset, and the next owner waits until i
     ChangeLeader: { partition: "__consumer_offsets-0", lost: 0 },
     ExpireMember: { consumer: "a", timer: "session", broker: 0 },
   }).map(([action, choice]) => ({ action, choice }))
-  const waiting = replay(model, steps).states[steps.length] as ExactlyOnce
+  const waiting = replay(model, steps).states[steps.length] as ExactlyOnceState
   expect([waiting.consumers.b?.owned, waiting.consumers.b?.positions]).toEqual([["orders-0"], {}])
   const { logs } = heal(model, waiting, 100).state
   expect(logs["output-0"]?.entries.map((entry) => entry?.content)).toMatchObject([

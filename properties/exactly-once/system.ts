@@ -2,10 +2,10 @@ import { type System, system } from "../../src/formats/spec/system.ts"
 import { exactlyOnceConfig, promptInExactlyOnce } from "../../src/model/groups/exactly-once/config.ts"
 import { exactlyOnceSettings } from "../../src/model/groups/exactly-once/known-settings.ts"
 import { exactlyOnce } from "../../src/model/groups/exactly-once/model.ts"
-import { exactlyOnceWorld } from "../../src/model/groups/exactly-once/world.ts"
-import { newerInGroups } from "../../src/model/groups/known-settings.ts"
-import { needsOfExactlyOnce } from "../preconditions/exactly-once.ts"
-import { byNeeds } from "../preconditions/need.ts"
+import { createExactlyOnceSetup } from "../../src/model/groups/exactly-once/world.ts"
+import { newerGroupFeatures } from "../../src/model/groups/known-settings.ts"
+import { exactlyOncePreconditions } from "../preconditions/exactly-once.ts"
+import { splitByPreconditions } from "../preconditions/need.ts"
 import { groupsFitting } from "../trace-fitting.ts"
 import { exactlyOnceProperties } from "./index.ts"
 
@@ -20,7 +20,7 @@ export const exactlyOnceSystem: System = system({
   profileDecides: [["group"], ["transactions"]],
   startsWith: { because: "Kafka had no transactions before 0.11" },
   knownSettings: exactlyOnceSettings,
-  newerFeatures: newerInGroups,
+  newerFeatures: newerGroupFeatures,
   model: exactlyOnce,
   assumes: "Clients are assumed to be like Java's.",
   promptGroups: Object.keys(promptInExactlyOnce),
@@ -29,5 +29,5 @@ export const exactlyOnceSystem: System = system({
     work: { records: 1, consumerStarts: 1 },
     settings: [{ prompt: [...new Set([...prompt, "log", "requests", "answers", "callbacks", "polls", "writes"])] }],
   }),
-  ...byNeeds((config) => exactlyOnceProperties(exactlyOnceWorld(config)), needsOfExactlyOnce),
+  ...splitByPreconditions((config) => exactlyOnceProperties(createExactlyOnceSetup(config)), exactlyOncePreconditions),
 })

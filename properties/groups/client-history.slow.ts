@@ -8,13 +8,22 @@ import type { GroupsConfig } from "../../src/model/groups/config.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import type { GroupResponse } from "../../src/model/groups/coordinator/requests.ts"
 import { consumerGroups } from "../../src/model/groups/model.ts"
-import { type Connection, type Grouped, idleConsumer, without } from "../../src/model/groups/state.ts"
+import {
+  type CoordinatorConnection,
+  type GroupModelState,
+  idleConsumer,
+  without,
+} from "../../src/model/groups/state.ts"
 import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { systems } from "../systems.ts"
 
 /** What the producer and the consumers of a run would record. Each start of a consumer is a new process. */
-function linesOf({ consumers }: GroupsConfig, states: readonly Grouped[], steps: readonly Step[]): readonly string[] {
+function linesOf(
+  { consumers }: GroupsConfig,
+  states: readonly GroupModelState[],
+  steps: readonly Step[],
+): readonly string[] {
   const lines: object[] = [{ format: "quorate-history/1", system: "kafka", config: { reset: "earliest" } }]
   const ok = (process: string, f: string, request: object, answer: object = {}, op = lines.length) =>
     lines.push({ process, op, type: "invoke", f, ...request }, { process, op, type: "ok", ...answer })
@@ -57,7 +66,7 @@ function linesOf({ consumers }: GroupsConfig, states: readonly Grouped[], steps:
 
       // A commit without a successful answer stays open, so it may take effect at any time.
       const was = before?.connections[name]
-      const is = after.connections[name] as Connection
+      const is = after.connections[name] as CoordinatorConnection
       const answered = action === "ReceiveGroupAnswer" && consumer === name ? was?.calls[0] : undefined
       const waiting = was?.number === is.number ? (open.get(name) ?? []) : []
       if (answered?.request.kind === "OffsetCommit")

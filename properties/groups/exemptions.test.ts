@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { execute, shardAt } from "../../src/model/groups/actions/runtime.ts"
+import { createShard, execute } from "../../src/model/groups/actions/runtime.ts"
 import { loseAll, sendCommit } from "../../src/model/groups/consumer/positions.ts"
 import { changeConsumer } from "../../src/model/groups/consumer/process.ts"
 import type { GroupError } from "../../src/model/groups/coordinator/requests.ts"
@@ -15,10 +15,10 @@ const modernStatic = { protocol: "consumer", instanceId: "s" }
 /** The coordinator responds to a consumer's request with this error, whatever the group is like. */
 const refuse = (run: GroupRun, name: string, error: GroupError): GroupRun =>
   run
-    .forge((draft, world) => {
+    .forge((draft, setup) => {
       const connection = draft.connections[name]
       for (const call of connection?.calls ?? []) call.response = "held"
-      shardAt(world, draft, 0).send({ to: `${name}.${connection?.number}`, error })
+      createShard(setup, draft, 0).send({ to: `${name}.${connection?.number}`, error })
     })
     .settle()
 
@@ -72,8 +72,8 @@ test.each(["PauseConsumer", "CrashConsumer", "CloseConsumer"])("%s exempts only 
     .settle()
   const violations = (): boolean[] => [run.shows("members-are-kept"), run.shows("no-needless-wait")]
   expect(violations()).toEqual([false, false])
-  run.forge((draft, world) =>
-    changeConsumer(world, draft, "a", (it) => {
+  run.forge((draft, setup) =>
+    changeConsumer(setup, draft, "a", (it) => {
       loseAll(it)
       Object.assign(it.own, { memberId: "", phase: "unjoined", rejoinNeeded: true })
     }),
@@ -109,12 +109,12 @@ test("a lower commit replaces one whose response is on its way, but no later one
     .settle()
   const commit = (): GroupRun =>
     run
-      .forge((draft, world) => changeConsumer(world, draft, "a", (it) => sendCommit(it, [partition])))
+      .forge((draft, setup) => changeConsumer(setup, draft, "a", (it) => sendCommit(it, [partition])))
       .step("HandleGroupRequest", { consumer: "a", broker: 0 })
   const offsets = { [partition]: 0 }
-  commit().forge((draft, world) =>
-    execute(world, draft, 0, { kind: "OffsetCommit", memberId: "a.1", instanceId: null, generation: 1, offsets }, "a", {
-      ticket: "",
+  commit().forge((draft, setup) =>
+    execute(setup, draft, 0, { kind: "OffsetCommit", memberId: "a.1", instanceId: null, generation: 1, offsets }, "a", {
+      connectionId: "",
     }),
   )
   run.settle()

@@ -2,10 +2,10 @@ import { type Always, always, type Where } from "../../src/engine/property.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
 import { recordName } from "../../src/model/groups/history.ts"
-import { type Grouped, type GroupWorld, type Incident, latestGroup } from "../../src/model/groups/state.ts"
+import { type GroupIncident, type GroupModelState, type GroupSetup, latestGroup } from "../../src/model/groups/state.ts"
 
 /** The first partition that two of these consumers both have, or null. */
-export function sharedAmong(
+export function findSharedPartition(
   all: readonly (readonly [name: string, partitions: readonly PartitionName[]])[],
 ): Where | null {
   for (const [at, [consumer, partitions]] of all.entries())
@@ -16,30 +16,33 @@ export function sharedAmong(
   return null
 }
 
-export const overlapOf = ({ consumers }: Grouped, names: readonly string[]): Where | null =>
-  sharedAmong(names.map((name) => [name, consumers[name]?.owned ?? []]))
+export const findOverlap = ({ consumers }: GroupModelState, names: readonly string[]): Where | null =>
+  findSharedPartition(names.map((name) => [name, consumers[name]?.owned ?? []]))
 
-export const isMember = (world: GroupWorld, state: Grouped, name: string): boolean =>
-  latestGroup(world, state)?.group?.members.some(({ memberId }) => memberId === state.consumers[name]?.memberId) ??
+export const isMember = (setup: GroupSetup, state: GroupModelState, name: string): boolean =>
+  latestGroup(setup, state)?.group?.members.some(({ memberId }) => memberId === state.consumers[name]?.memberId) ??
   false
 
 /** A record after the group's first position that nobody has processed or is processing, and that every reader has passed. */
-export function skippedRecord({ names }: GroupWorld, { consumers, history }: Grouped): Where | null {
+export function findSkippedRecord({ names }: GroupSetup, { consumers, history }: GroupModelState): Where | null {
   for (const partition of partitionsIn(history.firstPositions)) {
     const positions = names.flatMap((name) => consumers[name]?.positions[partition] ?? [])
     const passed = positions.length === 0 ? 0 : Math.min(...positions)
     for (let offset = history.firstPositions[partition] ?? 0; offset < passed; offset += 1) {
       const record = recordName({ partition, offset })
-      const isInHand = (name: string) =>
+      const isBeingProcessed = (name: string) =>
         consumers[name]?.tasks.some((task) => "offset" in task && recordName(task) === record)
-      if (!history.processed.includes(record) && !names.some(isInHand)) return { partition, record }
+      if (!history.processed.includes(record) && !names.some(isBeingProcessed)) return { partition, record }
     }
   }
   return null
 }
 
 /** A property that an incident never happens. The model does not note one that has a cause (model/groups/causes.ts). */
-export const forbid = (incident: Incident, about: Pick<Always<Grouped>, "name" | "says" | "cites">): Always<Grouped> =>
+export const forbid = (
+  incident: GroupIncident,
+  about: Pick<Always<GroupModelState>, "name" | "says" | "cites">,
+): Always<GroupModelState> =>
   always({
     ...about,
     broken: ({ history }) => history.incidents[incident] ?? null,

@@ -36,8 +36,8 @@ const loseTwo = (run: GroupRun): GroupRun =>
 
 /** A consumer drops its partitions and its id for no reason. */
 const forget = (run: GroupRun): GroupRun =>
-  run.forge((draft, world) =>
-    changeConsumer(world, draft, "a", (it) => {
+  run.forge((draft, setup) =>
+    changeConsumer(setup, draft, "a", (it) => {
       loseAll(it)
       Object.assign(it.own, { memberId: "", phase: "unjoined", epoch: -1, applied: null, rejoinNeeded: true })
     }),
@@ -126,8 +126,8 @@ test("a record that could not be committed may repeat only until it is committed
 })
 
 test("a deposed coordinator may time out an abandoned member id, but not a consumer that still talks to it", () => {
-  alone(eager).forge((draft, world) => {
-    const deposed = { ...world, log: { ...world.log, isLatest: (): boolean => false } }
+  alone(eager).forge((draft, setup) => {
+    const deposed = { ...setup, log: { ...setup.log, isLatest: (): boolean => false } }
     const timers = [["a.9"], [draft.consumers.a?.memberId ?? ""], []]
     expect(timers.map((ids) => isTimeoutExplained(deposed, draft, 0, ids))).toEqual([true, false, false])
   })

@@ -1,11 +1,17 @@
 import { type Property, sometimes } from "../../src/engine/property.ts"
-import { consumerOf, type Grouped, type GroupWorld, latestGroup, without } from "../../src/model/groups/state.ts"
-import { isMember, overlapOf, skippedRecord } from "./facts.ts"
+import {
+  consumerOf,
+  type GroupModelState,
+  type GroupSetup,
+  latestGroup,
+  without,
+} from "../../src/model/groups/state.ts"
+import { findOverlap, findSkippedRecord, isMember } from "./facts.ts"
 
 /** What runs must reach. Most of these disprove something that people believe about groups. */
-export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
-  const { names } = world
-  const groupIn = (state: Grouped) => latestGroup(world, state)?.group
+export function groupGoals(setup: GroupSetup): readonly Property<GroupModelState>[] {
+  const { names } = setup
+  const groupIn = (state: GroupModelState) => latestGroup(setup, state)?.group
   return [
     sometimes({
       name: "a-partition-changes-its-owner",
@@ -18,14 +24,14 @@ export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
     sometimes({
       name: "two-consumers-own-a-partition",
       says: "Two consumers own one partition at once. Fetch requests carry no group id, so a removed consumer keeps reading",
-      reached: (_, state) => overlapOf(state, names) !== null,
+      reached: (_, state) => findOverlap(state, names) !== null,
     }),
     sometimes({
       name: "a-removed-member-returns",
       says: "A new coordinator accepts heartbeats and commits from a removed member, because the classic protocol does not persist removals",
       reached: (before, after, { action }) =>
         (action === "LoadGroups" || action === "MoveGroupCoordinator") &&
-        after.history.evicted.some((name) => isMember(world, after, name) && !isMember(world, before, name)),
+        after.history.evicted.some((name) => isMember(setup, after, name) && !isMember(setup, before, name)),
     }),
     sometimes({
       name: "a-group-offset-falls",
@@ -64,11 +70,13 @@ export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
       name: "a-group-skips-a-record",
       says: "The group skips an unprocessed record, because of auto.offset.reset=latest or librdkafka's auto-commit",
       isNotice: true,
-      reached: (_, state) => skippedRecord(world, state) !== null,
+      reached: (_, state) => findSkippedRecord(setup, state) !== null,
     }),
-    failure("a-consumer-fails-on-assignors", "it shares no assignor with the members", ["INCONSISTENT_GROUP_PROTOCOL"]),
-    failure("a-consumer-fails-on-group-size", "the group is full", ["GROUP_MAX_SIZE_REACHED"]),
-    failure("a-consumer-fails-on-its-instance-id", "another process has its instance id", [
+    defineFailureNotice("a-consumer-fails-on-assignors", "it shares no assignor with the members", [
+      "INCONSISTENT_GROUP_PROTOCOL",
+    ]),
+    defineFailureNotice("a-consumer-fails-on-group-size", "the group is full", ["GROUP_MAX_SIZE_REACHED"]),
+    defineFailureNotice("a-consumer-fails-on-its-instance-id", "another process has its instance id", [
       "FENCED_INSTANCE_ID",
       "UNRELEASED_INSTANCE_ID",
     ]),
@@ -76,7 +84,7 @@ export function groupGoals(world: GroupWorld): readonly Property<Grouped>[] {
 }
 
 /** A failure that `consumers-fail-for-a-reason` allows is still reported. */
-const failure = (name: string, cause: string, errors: readonly string[]): Property<Grouped> =>
+const defineFailureNotice = (name: string, cause: string, errors: readonly string[]): Property<GroupModelState> =>
   sometimes({
     name,
     says: `A consumer fails with ${errors.join(" or ")}, because ${cause}`,

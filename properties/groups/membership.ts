@@ -1,11 +1,11 @@
 import { afterHealing, always, type Property } from "../../src/engine/property.ts"
 import { topicOf } from "../../src/model/broker/names.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
-import { type Consumer, type Grouped, type GroupWorld, latestGroup } from "../../src/model/groups/state.ts"
+import { type GroupConsumer, type GroupModelState, type GroupSetup, latestGroup } from "../../src/model/groups/state.ts"
 import { forbid, isMember } from "./facts.ts"
 
 /** Who stays in a group, and whether it comes to rest. */
-export function membershipProperties(world: GroupWorld): readonly Property<Grouped>[] {
+export function membershipProperties(setup: GroupSetup): readonly Property<GroupModelState>[] {
   return [
     forbid("dropped", {
       name: "members-are-kept",
@@ -22,7 +22,7 @@ export function membershipProperties(world: GroupWorld): readonly Property<Group
       says: "A group never has two members with one instance id, which would keep a new coordinator from loading it",
       cites: ["groups.load"],
       broken(state) {
-        const ids = latestGroup(world, state)?.group?.members.flatMap(({ instanceId }) => instanceId ?? []) ?? []
+        const ids = latestGroup(setup, state)?.group?.members.flatMap(({ instanceId }) => instanceId ?? []) ?? []
         const instanceId = ids.find((id, at) => ids.indexOf(id) !== at)
         return instanceId === undefined ? null : { instanceId }
       },
@@ -42,7 +42,7 @@ export function membershipProperties(world: GroupWorld): readonly Property<Group
       says: "Once faults stop, the members are the running consumers, and each subscribed partition has one owner that reads it to its end",
       cites: ["groups.rejoin", "groups.target"],
       broken(state) {
-        const what = unsettled(world, state)
+        const what = explainUnsettled(setup, state)
         return what === undefined ? null : { what }
       },
     }),
@@ -50,16 +50,16 @@ export function membershipProperties(world: GroupWorld): readonly Property<Group
 }
 
 /** Why the group has not settled. It looks at the consumers, because a coordinator can look healthy while nobody reads. */
-function unsettled(world: GroupWorld, state: Grouped): string | undefined {
-  const running = world.names.filter((name) => state.consumers[name]?.status === "running")
-  const outside = running.find((name) => !isMember(world, state, name) || state.consumers[name]?.phase !== "stable")
+function explainUnsettled(setup: GroupSetup, state: GroupModelState): string | undefined {
+  const running = setup.names.filter((name) => state.consumers[name]?.status === "running")
+  const outside = running.find((name) => !isMember(setup, state, name) || state.consumers[name]?.phase !== "stable")
   if (outside !== undefined) return `Consumer ${outside} runs, and never finishes joining`
-  if ((latestGroup(world, state)?.group?.members.length ?? 0) > running.length)
+  if ((latestGroup(setup, state)?.group?.members.length ?? 0) > running.length)
     return "The group keeps a member that is gone"
-  const consumers = running.map((name) => state.consumers[name] as Consumer)
+  const consumers = running.map((name) => state.consumers[name] as GroupConsumer)
   for (const partition of partitionsIn(state.ends)) {
     const [owner, second] = consumers.filter(({ owned }) => owned.includes(partition))
-    const wants = ({ topics }: Consumer): boolean => topics.includes(topicOf(partition))
+    const wants = ({ topics }: GroupConsumer): boolean => topics.includes(topicOf(partition))
     if (second !== undefined) return `${partition} keeps two owners`
     if (owner === undefined) {
       if (consumers.some(wants)) return `Nobody owns ${partition}, although a member subscribes to it`

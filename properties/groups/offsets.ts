@@ -1,10 +1,10 @@
 import { always, type Property } from "../../src/engine/property.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
-import { type Grouped, type GroupWorld, latestGroup } from "../../src/model/groups/state.ts"
-import { forbid, skippedRecord } from "./facts.ts"
+import { type GroupModelState, type GroupSetup, latestGroup } from "../../src/model/groups/state.ts"
+import { findSkippedRecord, forbid } from "./facts.ts"
 
 /** Which records a group processes. */
-export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[] => [
+export const offsetProperties = (setup: GroupSetup): readonly Property<GroupModelState>[] => [
   forbid("needlessRepeat", {
     name: "clean-handover",
     says: "A record is processed twice only if a consumer could not commit it, or the offset was lowered by a late commit or has expired",
@@ -19,7 +19,7 @@ export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[
     name: "groups-skip-nothing",
     says: "Once a group starts reading a partition, it skips no unprocessed record",
     cites: ["groups.auto-commit"],
-    broken: (state) => skippedRecord(world, state),
+    broken: (state) => findSkippedRecord(setup, state),
   }),
   always({
     name: "acknowledged-offsets-survive",
@@ -29,7 +29,7 @@ export const offsetProperties = (world: GroupWorld): readonly Property<Grouped>[
       const { acknowledgedOffsets } = state.history
       for (const partition of partitionsIn(acknowledgedOffsets)) {
         const offset = acknowledgedOffsets[partition] ?? 0
-        const offsets = latestGroup(world, state)?.offsets
+        const offsets = latestGroup(setup, state)?.offsets
         if (offsets !== undefined && (offsets[partition] ?? -1) < offset) return { partition, offset }
       }
       return null

@@ -1,17 +1,23 @@
 import { always, type Property } from "../../src/engine/property.ts"
-import { holdersIn } from "../../src/model/groups/codec.ts"
-import { consumerOf, type Grouped, type GroupWorld, latestGroup, without } from "../../src/model/groups/state.ts"
-import { forbid, isMember, overlapOf, sharedAmong } from "./facts.ts"
+import { listHolders } from "../../src/model/groups/codec.ts"
+import {
+  consumerOf,
+  type GroupModelState,
+  type GroupSetup,
+  latestGroup,
+  without,
+} from "../../src/model/groups/state.ts"
+import { findOverlap, findSharedPartition, forbid, isMember } from "./facts.ts"
 
 /** Who has which partition. The coordinator's members *hold* partitions, and the consumers *own* them. */
-export const ownershipProperties = (world: GroupWorld): readonly Property<Grouped>[] => [
+export const ownershipProperties = (setup: GroupSetup): readonly Property<GroupModelState>[] => [
   always({
     name: "one-holder",
     says: "The coordinator never assigns a partition to two members at once",
     cites: ["groups.held-partitions", "groups.rival-claims"],
     broken: (state) =>
-      sharedAmong(
-        holdersIn(latestGroup(world, state)?.group).map(({ memberId, held }) => [consumerOf(memberId), held]),
+      findSharedPartition(
+        listHolders(latestGroup(setup, state)?.group).map(({ memberId, held }) => [consumerOf(memberId), held]),
       ),
   }),
   forbid("sharedEpoch", {
@@ -24,10 +30,10 @@ export const ownershipProperties = (world: GroupWorld): readonly Property<Groupe
     says: "No two members own one partition. A timed-out consumer is exempt until it rejoins without partitions, or agrees with the coordinator again",
     cites: ["groups.held-partitions", "groups.callbacks"],
     broken: (state) =>
-      overlapOf(state, world.names) &&
-      overlapOf(
+      findOverlap(state, setup.names) &&
+      findOverlap(
         state,
-        without(world.names, state.history.evicted).filter((name) => isMember(world, state, name)),
+        without(setup.names, state.history.evicted).filter((name) => isMember(setup, state, name)),
       ),
   }),
   forbid("foreignCommit", {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { notesOnClients } from "../../src/model/groups/model.ts"
+import { describeClients } from "../../src/model/groups/model.ts"
 import { GroupRun } from "../../test/group-run.ts"
 
 test.each([
@@ -58,7 +58,7 @@ test.each([
   [{ group: { maxSize: 1 } }, "room for 1 of a and b"],
   [{ consumers: { a: { instanceId: "s" }, b: { instanceId: "s" } } }, "a and b start with a shared instance id"],
 ])("the report of %j says: %s", (config, says) => {
-  expect(notesOnClients(new GroupRun(config).world.config).slice(1)).toEqual([expect.stringContaining(says)])
+  expect(describeClients(new GroupRun(config).world.config).slice(1)).toEqual([expect.stringContaining(says)])
 })
 
 test("the unused member id of a late JoinGroup expires while the retry is held", () => {

@@ -3,18 +3,18 @@ import type { BrokerId } from "../../src/model/broker/index.ts"
 import {
   awaitsRegistration,
   type CommittedPartition,
-  copyOf,
   deletedBelow,
   guaranteedBelow,
   isAfterLosses,
   isSparedByLosses,
-  type KafkaCluster,
+  type KafkaClusterState,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
 /** The first acknowledged record of a partition that a broker does not have, although it can act as a replica. */
-export function missingRecord(
-  state: KafkaCluster,
+export function findMissingRecord(
+  state: KafkaClusterState,
   stored: CommittedPartition,
   broker: BrokerId,
   end = guaranteedBelow(state, stored),
@@ -23,7 +23,7 @@ export function missingRecord(
   if (acknowledged === undefined || awaitsRegistration(state, stored, broker)) return null
   // A caller that looks beyond the guarantee also sees the records from before a loss, which any broker may have deleted.
   const kept = deletedBelow(state, stored, end > guaranteedBelow(state, stored) ? null : broker)
-  const log = copyOf(state, stored, broker)?.log
+  const log = replicaOf(state, stored, broker)?.log
   const lost = acknowledged.find(
     (record) =>
       record.topicId === stored.topicId &&
@@ -37,13 +37,13 @@ export function missingRecord(
 /**
  * This is the purpose of acks=all. In ZooKeeper mode it does not hold if members of the ISR lose their disks (KIP-966).
  */
-export const acknowledgedRecordsSurvive = always<KafkaCluster>({
+export const acknowledgedRecordsSurvive = always<KafkaClusterState>({
   name: "acknowledged-records-survive",
   says: "A record acknowledged with acks=all is in the log of every later leader, unless an in-sync replica lost it on disk. With KRaft, that includes a last known leader elected because no replica is eligible",
   cites: ["kafka.truncation", "kafka.high-watermark", "kafka.leader-election", "kafka.isr-expansion", "kafka.restart"],
   broken(state) {
     for (const stored of storedPartitions(state)) {
-      const where = stored.leader === null ? null : missingRecord(state, stored, stored.leader)
+      const where = stored.leader === null ? null : findMissingRecord(state, stored, stored.leader)
       if (where !== null) return { ...where, leaderEpoch: stored.leaderEpoch }
     }
     return null
@@ -54,14 +54,14 @@ export const acknowledgedRecordsSurvive = always<KafkaCluster>({
  * Any member of the ISR can be elected next, so it must have all acknowledged records. A member that is no replica
  * cannot be elected. One can remain if it joins the ISR just when the reassignment that added it is cancelled.
  */
-export const inSyncReplicasHoldAcknowledgedRecords = always<KafkaCluster>({
+export const inSyncReplicasHoldAcknowledgedRecords = always<KafkaClusterState>({
   name: "in-sync-replicas-hold-acknowledged-records",
   says: "Every in-sync replica has all records acknowledged with acks=all, unless it lost them on disk",
   cites: ["kafka.truncation", "kafka.high-watermark", "kafka.isr-expansion"],
   broken(state) {
     for (const stored of storedPartitions(state)) {
       for (const broker of stored.isr.filter((member) => stored.replicas.includes(member))) {
-        const where = missingRecord(state, stored, broker)
+        const where = findMissingRecord(state, stored, broker)
         if (where !== null) return { ...where, isr: stored.isr }
       }
     }

@@ -1,12 +1,12 @@
 import { afterHealing } from "../../src/engine/index.ts"
 import { type PartitionName, topicOf } from "../../src/model/broker/index.ts"
-import { type KafkaCluster, storedMetadata, upBrokers } from "./stored-partitions.ts"
+import { type KafkaClusterState, storedMetadata, upBrokers } from "./stored-partitions.ts"
 
 /**
  * A client can bootstrap from any broker. Each responds with all brokers and the leader of every partition, as they are
  * stored. While a deletion waits for a missing broker, some brokers still list the topic.
  */
-export const bootstrapAnswersAgree = afterHealing<KafkaCluster>({
+export const bootstrapAnswersAgree = afterHealing<KafkaClusterState>({
   name: "bootstrap-answers-agree",
   says: "Once faults stop, every broker gives a new client the same complete list of brokers and partition leaders. Topics that are being deleted do not count",
   cites: ["kafka.bootstrap", "kafka.update-metadata", "kafka.broker-startup", "kafka.controller-failover"],

@@ -1,7 +1,7 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
-import { type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
-const leaderFailsOver = sometimes<KafkaCluster>({
+const leaderFailsOver = sometimes<KafkaClusterState>({
   name: "a-partition-leader-fails-over",
   says: "A new partition leader is elected and takes over",
   cites: ["kafka.leader-election", "kafka.become-leader"],
@@ -15,14 +15,14 @@ const leaderFailsOver = sometimes<KafkaCluster>({
     ),
 })
 
-const isrOfOne = sometimes<KafkaCluster>({
+const isrOfOne = sometimes<KafkaClusterState>({
   name: "an-isr-shrinks-to-one",
   says: "Only the leader is left in the ISR",
   cites: ["kafka.isr-shrink", "kafka.isr-removal"],
   reached: (_, after) => storedPartitions(after).some(({ isr, replicas }) => isr.length === 1 && replicas.length > 1),
 })
 
-const zombieLeaderAcceptsWrite = sometimes<KafkaCluster>({
+const zombieLeaderAcceptsWrite = sometimes<KafkaClusterState>({
   name: "a-zombie-leader-accepts-a-write",
   says: "A deposed leader, unaware of its successor, appends a record",
   cites: ["kafka.produce"],
@@ -38,7 +38,7 @@ const zombieLeaderAcceptsWrite = sometimes<KafkaCluster>({
   },
 })
 
-const recordIsAcknowledgedAndRead = sometimes<KafkaCluster>({
+const recordIsAcknowledgedAndRead = sometimes<KafkaClusterState>({
   name: "a-record-is-acknowledged-and-read",
   says: "A consumer reads a record acknowledged with acks=all",
   cites: ["kafka.produce", "kafka.consumer-read"],
@@ -48,7 +48,7 @@ const recordIsAcknowledgedAndRead = sometimes<KafkaCluster>({
     ),
 })
 
-const followerTruncates = sometimes<KafkaCluster>({
+const followerTruncates = sometimes<KafkaClusterState>({
   name: "a-follower-truncates",
   says: "A follower truncates records that its leader does not have",
   cites: ["kafka.truncation"],
@@ -61,7 +61,7 @@ const followerTruncates = sometimes<KafkaCluster>({
     ),
 })
 
-const electionNeedsIsr = sometimes<KafkaCluster>({
+const electionNeedsIsr = sometimes<KafkaClusterState>({
   name: "a-partition-is-without-a-leader",
   says: "No in-sync replica is alive, and no other replica can lead",
   cites: ["kafka.leader-election", "kafka.unclean-election"],
@@ -69,7 +69,7 @@ const electionNeedsIsr = sometimes<KafkaCluster>({
 })
 
 /** What must happen to brokers and clients in some run, with ZooKeeper or with KRaft. */
-export const brokerGoals: readonly Sometimes<KafkaCluster>[] = [
+export const brokerGoals: readonly Sometimes<KafkaClusterState>[] = [
   leaderFailsOver,
   isrOfOne,
   zombieLeaderAcceptsWrite,

@@ -16,22 +16,22 @@ const historyHeader: Event = { format: "quorate-history/1", system: "kafka", con
  * What the clients of a cluster see of a run, as a history that `judgeHistory` reads. At the end everything heals, and each
  * partition is read from its leader. So the protocol is checked by the same properties as a real cluster.
  */
-export function clientHistory<S extends DataPlane>(model: Model<S>, steps: readonly Step[]): readonly Event[] {
+export function buildClientHistory<S extends DataPlane>(model: Model<S>, steps: readonly Step[]): readonly Event[] {
   const events: Event[] = [historyHeader]
   let state = initialState(model)
   for (const step of steps) {
     const after = applyStep(model, state, step)
     if (after === undefined) continue
-    events.push(...clientEvents(state, step, after))
+    events.push(...listClientEvents(state, step, after))
     state = after
   }
   const { state: last, steps: healing, settled } = heal(model, state, healingStepsMax)
   for (const step of healing) {
     const after = applyStep(model, state, step) as S
-    events.push(...clientEvents(state, step, after))
+    events.push(...listClientEvents(state, step, after))
     state = after
   }
-  return settled ? [...events, ...finalReads(last)] : events
+  return settled ? [...events, ...createFinalReads(last)] : events
 }
 
 interface Produced {
@@ -41,8 +41,8 @@ interface Produced {
 }
 
 /** The requests that clients send in a step, and the responses that they receive. */
-export function clientEvents(before: DataPlane, { action, choice }: Step, after: DataPlane): readonly Event[] {
-  if (action === "DeleteTopic") return deletion(choice as { readonly topic: string })
+export function listClientEvents(before: DataPlane, { action, choice }: Step, after: DataPlane): readonly Event[] {
+  if (action === "DeleteTopic") return createDeletionEvents(choice as { readonly topic: string })
   return Object.entries(after.clients).flatMap(([name, now]) => {
     const was = before.clients[name] as KafkaClientState
     const isSilent = action === "Produce" && (choice as Produced).acks === "0"
@@ -51,19 +51,22 @@ export function clientEvents(before: DataPlane, { action, choice }: Step, after:
         { process: name, type: "invoke", f: "produce", ...(choice as Produced), value: `r${after.counters.records}` },
       ]
     if (was === now) return []
-    const answers = action === "HandleProduceResponse" || action === "HandleConsumerFetchResponse"
-    const from = answers ? `broker${(choice as { readonly broker: number }).broker}>${name}` : ""
-    return [...answersTo(was, now, name, before.clientChannels[from]?.[0]), ...requestsOf(was, now, name, choice)]
+    const responses = action === "HandleProduceResponse" || action === "HandleConsumerFetchResponse"
+    const from = responses ? `broker${(choice as { readonly broker: number }).broker}>${name}` : ""
+    return [
+      ...listResponseEvents(was, now, name, before.clientChannels[from]?.[0]),
+      ...listRequestEvents(was, now, name, choice),
+    ]
   })
 }
 
-const deletion = ({ topic }: { readonly topic: string }): readonly Event[] => [
+const createDeletionEvents = ({ topic }: { readonly topic: string }): readonly Event[] => [
   { process: "admin", type: "invoke", f: "delete-topic", topic },
   { process: "admin", type: "ok", f: "delete-topic" },
 ]
 
 /** The responses to requests that are no longer open. Without a response, nobody knows what became of the request. */
-function answersTo(
+function listResponseEvents(
   was: KafkaClientState,
   now: KafkaClientState,
   process: string,
@@ -71,34 +74,39 @@ function answersTo(
 ): readonly Event[] {
   const { consumer } = was.outstanding
   const error = response?.kind === "ProduceResponse" ? response.error : "NETWORK_EXCEPTION"
-  const answers: Event[] = requestsOnlyOf(was, now).map(({ value }) => ({
-    ...answer(process, "produce", error),
+  const responses: Event[] = subtractRequests(was, now).map(({ value }) => ({
+    ...createResponseEvent(process, "produce", error),
     op: value,
   }))
   if (consumer?.kind === "Fetch" && now.outstanding.consumer !== consumer) {
     const result = response?.kind === "ConsumerFetchResponse" ? response.result : null
     const isRecord = result !== null && "value" in result
-    answers.push({
-      ...answer(process, "fetch", isRecord ? null : "NETWORK_EXCEPTION"),
+    responses.push({
+      ...createResponseEvent(process, "fetch", isRecord ? null : "NETWORK_EXCEPTION"),
       ...(isRecord && { records: [[consumer.offset, `r${result.value}`]] }),
     })
   }
-  return answers
+  return responses
 }
 
 /** The produce requests that a client has open in one state and not in the other. */
-const requestsOnlyOf = (one: KafkaClientState, other: KafkaClientState): readonly ProduceRequest[] =>
+const subtractRequests = (one: KafkaClientState, other: KafkaClientState): readonly ProduceRequest[] =>
   one.pipeline.requests.filter(({ value }) => !other.pipeline.requests.some((request) => request.value === value))
 
-function answer(process: string, f: string, error: string | null): Event {
+function createResponseEvent(process: string, f: string, error: string | null): Event {
   if (error === null) return { process, f, type: "ok" }
   const type = error === "NETWORK_EXCEPTION" ? "info" : "fail"
   return { process, f, type, error: error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : error }
 }
 
-function requestsOf(was: KafkaClientState, now: KafkaClientState, process: string, choice: unknown): readonly Event[] {
+function listRequestEvents(
+  was: KafkaClientState,
+  now: KafkaClientState,
+  process: string,
+  choice: unknown,
+): readonly Event[] {
   const { consumer } = now.outstanding
-  const requests = requestsOnlyOf(now, was).map(({ partition, value }): Event => {
+  const requests = subtractRequests(now, was).map(({ partition, value }): Event => {
     const batch = now.pipeline.batches.find((one) => one.value === value)
     const { acks = batch?.acks } = choice as { readonly acks?: string }
     const numbered = batch?.stamp && {
@@ -113,7 +121,7 @@ function requestsOf(was: KafkaClientState, now: KafkaClientState, process: strin
 }
 
 /** Reads every partition that has a leader, from its first record to its high watermark. */
-export function finalReads({ replicas }: DataPlane): readonly Event[] {
+export function createFinalReads({ replicas }: DataPlane): readonly Event[] {
   return Object.entries(replicas).flatMap(([name, replica]) => {
     if (replica?.leadership == null) return []
     const { log, logStart, highWatermark } = replica

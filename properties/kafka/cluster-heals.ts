@@ -1,8 +1,8 @@
 import { type AfterHealing, afterHealing, type Where } from "../../src/engine/index.ts"
 import { partitionName } from "../../src/model/broker/index.ts"
 import { type ClusterState, paths, type StoredTopic } from "../../src/model/zk-mode/index.ts"
-import { authoritativeTree, children } from "../../src/model/zookeeper/index.ts"
-import { divergedServer } from "../zookeeper/trees-converge.ts"
+import { authoritativeTree, listChildren } from "../../src/model/zookeeper/index.ts"
+import { findDivergedServer } from "../zookeeper/trees-converge.ts"
 import { brokersWithDisk, upBrokers } from "./stored-partitions.ts"
 import { brokersHeal, partOfClusterHeals } from "./unhealed-brokers.ts"
 
@@ -11,7 +11,7 @@ const ensembleRecovers = afterHealing<ClusterState>({
   ...partOfClusterHeals,
   says: "Once faults stop, all ZooKeeper servers serve the same tree under one leader",
   cites: ["zookeeper.synchronisation"],
-  broken: divergedServer,
+  broken: findDivergedServer,
 })
 
 const oneControllerRemains = afterHealing<ClusterState>({
@@ -31,7 +31,7 @@ const deletionsComplete = afterHealing<ClusterState>({
   ...partOfClusterHeals,
   says: "Once faults stop, topic deletion completes. It may wait for a broker that is gone, or for a failed disk",
   cites: ["kafka.topic-deletion", "kafka.deletion-in-reassignment"],
-  broken: deletions,
+  broken: findStuckDeletion,
 })
 
 /** The parts of `cluster-heals` with ZooKeeper. */
@@ -42,9 +42,9 @@ export const clusterHealsParts: readonly AfterHealing<ClusterState>[] = [
   deletionsComplete,
 ]
 
-function deletions(state: ClusterState): Where | null {
+function findStuckDeletion(state: ClusterState): Where | null {
   const tree = authoritativeTree(state)
-  const topic = children(tree, paths.deletions).find((name) => {
+  const topic = listChildren(tree, paths.deletions).find((name) => {
     const { assignment = [] } = (tree.nodes[paths.topic(name)]?.data ?? {}) as Partial<StoredTopic>
     return assignment.every((replicas, index) => {
       const working = brokersWithDisk(state, { partition: partitionName(name, index) })

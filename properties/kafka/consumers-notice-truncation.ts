@@ -2,7 +2,7 @@ import { always } from "../../src/engine/index.ts"
 import type { UnnoticedRead } from "../../src/model/broker/history.ts"
 import {
   type CommittedPartition,
-  type KafkaCluster,
+  type KafkaClusterState,
   lastLostEpoch,
   mayBeRewritten,
   storedPartitions,
@@ -12,7 +12,7 @@ import {
  * Records can be lost if an administrator allows an outdated replica to lead. Consumers that have read them must find
  * out.
  */
-export const consumersNoticeTruncation = always<KafkaCluster>({
+export const consumersNoticeTruncation = always<KafkaClusterState>({
   name: "consumers-notice-truncation",
   says: "A consumer continues right after the last record it read, or detects that record's truncation, unless an in-sync replica lost data on disk",
   cites: ["kafka.consumer-validation", "kafka.consumer-read"],
@@ -35,7 +35,7 @@ export const consumersNoticeTruncation = always<KafkaCluster>({
  * Whether a data loss has hidden a truncation. Leader epochs reveal lost records too, unless their leader leads again in the same
  * epoch. Then it may use an offset twice, and a consumer that reads from a follower has no reason to ask it.
  */
-function isUndetectable(state: KafkaCluster, stored: CommittedPartition, { replaced }: UnnoticedRead): boolean {
+function isUndetectable(state: KafkaClusterState, stored: CommittedPartition, { replaced }: UnnoticedRead): boolean {
   if (replaced === undefined) return false
   const epoch = Math.min(...replaced.epochs)
   return mayBeRewritten(state, stored, { epoch }) || (replaced.isAtFollower && epoch <= lastLostEpoch(state, stored))

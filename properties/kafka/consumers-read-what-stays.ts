@@ -2,16 +2,16 @@ import { always } from "../../src/engine/index.ts"
 import type { ReadRecord } from "../../src/model/broker/history.ts"
 import {
   awaitsRegistration,
-  copyOf,
   deletedBelow,
   guaranteedBelow,
-  type KafkaCluster,
+  type KafkaClusterState,
   mustStayAtLeader,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
 /** Compares with all earlier reads, and with the log of the current leader. */
-export const consumersReadWhatStays = always<KafkaCluster>({
+export const consumersReadWhatStays = always<KafkaClusterState>({
   name: "consumers-read-what-stays",
   says: "After a consumer has read a record, every later read at the same offset returns the same record, unless an in-sync replica lost data on disk",
   cites: ["kafka.consumer-read", "kafka.high-watermark"],
@@ -21,7 +21,7 @@ export const consumersReadWhatStays = always<KafkaCluster>({
       const consumed = state.history.consumed[partition]
       if (consumed === undefined) continue
       const log =
-        leader === null || awaitsRegistration(state, stored, leader) ? null : copyOf(state, stored, leader)?.log
+        leader === null || awaitsRegistration(state, stored, leader) ? null : replicaOf(state, stored, leader)?.log
       const end = guaranteedBelow(state, stored)
       const kept = deletedBelow(state, stored, leader)
       const mustStay = (read: ReadRecord): boolean =>

@@ -1,9 +1,9 @@
 import { type AlwaysNext, alwaysNext, type Sometimes, sometimes, type Where } from "../../src/engine/index.ts"
 import { type PartitionName, type ReplicaLogEntry, replicaName } from "../../src/model/broker/index.ts"
-import type { KafkaCluster } from "./stored-partitions.ts"
+import type { KafkaClusterState } from "./stored-partitions.ts"
 
 /** The first record that a consumer skips in a step, because it starts at the end of a partition. */
-function skipped(before: KafkaCluster, after: KafkaCluster): Where | null {
+function findSkippedRecord(before: KafkaClusterState, after: KafkaClusterState): Where | null {
   if (before.clients === after.clients) return null
   for (const client of Object.keys(after.clients)) {
     const was = before.clients[client]?.positions
@@ -11,7 +11,7 @@ function skipped(before: KafkaCluster, after: KafkaCluster): Where | null {
     if (was === is) continue
     for (const partition in is) {
       if (was?.[partition] !== undefined) continue
-      const where = unreadRecord(after, client, partition, is[partition] ?? 0)
+      const where = findUnreadRecord(after, client, partition, is[partition] ?? 0)
       if (where !== null) return where
     }
   }
@@ -19,7 +19,12 @@ function skipped(before: KafkaCluster, after: KafkaCluster): Where | null {
 }
 
 /** The first record before a consumer's position that it has not read and that its leader still has. */
-function unreadRecord(state: KafkaCluster, client: string, partition: PartitionName, position: number): Where | null {
+function findUnreadRecord(
+  state: KafkaClusterState,
+  client: string,
+  partition: PartitionName,
+  position: number,
+): Where | null {
   const leader = state.clients[client]?.metadata?.partitions[partition]?.leader ?? null
   const replica = leader === null ? null : state.replicas[replicaName(leader, partition)]
   if (replica == null) return null
@@ -33,17 +38,17 @@ function unreadRecord(state: KafkaCluster, client: string, partition: PartitionN
 const isRecord = (entry: ReplicaLogEntry | null): boolean => entry !== null && entry.content === undefined
 
 /** Every release violates this property with the default of auto.offset.reset, so it is checked only on request. */
-export const consumersSkipNothing: AlwaysNext<KafkaCluster> = alwaysNext({
+export const consumersSkipNothing: AlwaysNext<KafkaClusterState> = alwaysNext({
   name: "consumers-skip-nothing",
   says: "A consumer that starts in a new partition, or resets its offset, reads all of the partition's records",
   cites: ["kafka.offset-reset", "kafka.consumer-out-of-range"],
-  broken: skipped,
+  broken: findSkippedRecord,
 })
 
-export const consumerSkipsRecord: Sometimes<KafkaCluster> = sometimes({
+export const consumerSkipsRecord: Sometimes<KafkaClusterState> = sometimes({
   name: "a-consumer-skips-a-record",
   says: "A consumer skips a committed record, because auto.offset.reset=latest applied to a new partition or an out-of-range offset",
   cites: ["kafka.offset-reset", "kafka.consumer-out-of-range"],
   isNotice: true,
-  reached: (before, after) => skipped(before, after) !== null,
+  reached: (before, after) => findSkippedRecord(before, after) !== null,
 })

@@ -1,8 +1,8 @@
 import { always } from "../../src/engine/index.ts"
-import { type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /** A topic is identified by its id. Another topic of the same name has none of its records. */
-export const deletedTopicsStayDeleted = always<KafkaCluster>({
+export const deletedTopicsStayDeleted = always<KafkaClusterState>({
   name: "deleted-topics-stay-deleted",
   says: "A deleted topic stays deleted, and a new topic of the same name has none of its records",
   cites: ["kafka.topic-deletion", "kafka.topic-id-check", "kafka.stop-replica"],

@@ -1,12 +1,12 @@
 import { alwaysNext, type Step, type Where } from "../../src/engine/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/index.ts"
-import { hasSameMetadata, type KafkaCluster, storedMetadata } from "./stored-partitions.ts"
+import { hasSameMetadata, type KafkaClusterState, storedMetadata } from "./stored-partitions.ts"
 
 /**
  * Epochs protect against outdated requests. So the stored leader epoch rises with each new leader, and no running
  * broker or client forgets the latest epoch that it has seen.
  */
-export const epochsNeverFall = alwaysNext<KafkaCluster>({
+export const epochsNeverFall = alwaysNext<KafkaClusterState>({
   name: "epochs-never-fall",
   says: "Every leader change bumps the leader epoch, and no epoch ever decreases in the metadata or in a running process",
   cites: [
@@ -17,13 +17,13 @@ export const epochsNeverFall = alwaysNext<KafkaCluster>({
     "kafka.metadata-epoch",
   ],
   broken: (before, after, step) =>
-    inMetadata(before, after) ??
-    atBrokers(before, after, step) ??
-    atReplicas(before, after, step) ??
-    atClients(before, after),
+    checkMetadata(before, after) ??
+    checkBrokers(before, after, step) ??
+    checkReplicas(before, after, step) ??
+    checkClients(before, after),
 })
 
-function inMetadata(before: KafkaCluster, after: KafkaCluster): Where | null {
+function checkMetadata(before: KafkaClusterState, after: KafkaClusterState): Where | null {
   if (hasSameMetadata(before, after)) return null
   const old = storedMetadata(before)
   const now = storedMetadata(after)
@@ -40,7 +40,7 @@ function inMetadata(before: KafkaCluster, after: KafkaCluster): Where | null {
   return null
 }
 
-function atBrokers(before: KafkaCluster, after: KafkaCluster, step: Step): Where | null {
+function checkBrokers(before: KafkaClusterState, after: KafkaClusterState, step: Step): Where | null {
   if (before.brokers === after.brokers) return null
   for (const broker in after.brokers) {
     const was = before.brokers[broker]
@@ -52,7 +52,7 @@ function atBrokers(before: KafkaCluster, after: KafkaCluster, step: Step): Where
   return null
 }
 
-function atReplicas(before: KafkaCluster, after: KafkaCluster, step: Step): Where | null {
+function checkReplicas(before: KafkaClusterState, after: KafkaClusterState, step: Step): Where | null {
   if (before.replicas === after.replicas) return null
   for (const name in after.replicas) {
     const was = before.replicas[name]
@@ -67,7 +67,7 @@ function atReplicas(before: KafkaCluster, after: KafkaCluster, step: Step): Wher
 }
 
 /** A client that returned to an earlier leader epoch would use the old leader again. */
-function atClients(before: KafkaCluster, after: KafkaCluster): Where | null {
+function checkClients(before: KafkaClusterState, after: KafkaClusterState): Where | null {
   if (before.clients === after.clients) return null
   for (const client in after.clients) {
     const was = before.clients[client]?.metadata?.partitions

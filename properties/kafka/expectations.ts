@@ -1,16 +1,16 @@
 import type { Model, Property } from "../../src/engine/index.ts"
-import type { KafkaConfig } from "../preconditions/cluster-facts.ts"
+import type { AnyClusterConfig } from "../preconditions/cluster-facts.ts"
 import { clientsDoNotFail } from "./clients-do-not-fail.ts"
 import { consumersSkipNothing } from "./consumers-skip-nothing.ts"
 import { leadersKnowMinInsyncReplicas } from "./leaders-know-min-insync-replicas.ts"
 import { orderlyStopsHandOver } from "./orderly-stops-hand-over.ts"
 import { recordsKeepTheirOrder } from "./records-keep-their-order.ts"
 import { sequencesHaveNoGaps } from "./sequences-have-no-gaps.ts"
-import type { KafkaCluster } from "./stored-partitions.ts"
+import type { KafkaClusterState } from "./stored-partitions.ts"
 import { propertiesWhileFaultsStay } from "./while-faults-stay.ts"
 
 /** The same cluster with clients that write with acks=all until that works, and read as `consumer` says. */
-const probing = <C extends KafkaConfig>(config: C, consumer: "reads" | "idle"): C => ({
+const withProbeClients = <C extends AnyClusterConfig>(config: C, consumer: "reads" | "idle"): C => ({
   ...config,
   // Only its actions are used, so it need not settle first.
   start: "cold",
@@ -18,11 +18,11 @@ const probing = <C extends KafkaConfig>(config: C, consumer: "reads" | "idle"): 
 })
 
 /** What users expect in both modes, and Kafka gives only with some settings or up to some number of faults. */
-export const expectationsOf = <C extends KafkaConfig, S extends KafkaCluster>(
+export const createConditionalProperties = <C extends AnyClusterConfig, S extends KafkaClusterState>(
   config: C,
   model: (config: C) => Model<S>,
 ): readonly Property<S>[] => [
-  ...propertiesWhileFaultsStay(config.kafka, (consumer) => model(probing(config, consumer))),
+  ...propertiesWhileFaultsStay(config.kafka, (consumer) => model(withProbeClients(config, consumer))),
   consumersSkipNothing,
   recordsKeepTheirOrder,
   clientsDoNotFail,

@@ -1,7 +1,7 @@
 import { alwaysNext, type Where } from "../../src/engine/index.ts"
 import { type Replica, replicaName } from "../../src/model/broker/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/replaced-process.ts"
-import { isSameEntry, type KafkaCluster, mayBeRewritten } from "./stored-partitions.ts"
+import { isSameEntry, type KafkaClusterState, mayBeRewritten } from "./stored-partitions.ts"
 
 /**
  * A follower truncates records that its leader lacks. If it truncates others, it must fetch them again, and until then
@@ -12,7 +12,7 @@ import { isSameEntry, type KafkaCluster, mayBeRewritten } from "./stored-partiti
  * violates it too: outdated responses (KAFKA-7786, KAFKA-18991), and leaders that have not recorded their own epoch,
  * whose followers truncate to the high watermark (before KAFKA-7415).
  */
-export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaCluster>({
+export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaClusterState>({
   name: "followers-keep-what-their-leader-has",
   says: "A follower never truncates a record that the leader of its epoch has, unless the leader lost data on disk",
   cites: ["kafka.offset-out-of-range", "kafka.truncation", "kafka.diverging-response"],
@@ -24,7 +24,7 @@ export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaCluster>({
       if (was === is || !was || !is || is.log.length >= was.log.length) continue
       // The new process never had the records of the old one.
       if (startsSecondProcess(step, Number.parseInt(name, 10))) continue
-      const where = needlesslyTruncated(after, name, was, is)
+      const where = findNeedlessTruncation(after, name, was, is)
       if (where !== null) return where
     }
     return null
@@ -32,7 +32,7 @@ export const followersKeepWhatTheirLeaderHas = alwaysNext<KafkaCluster>({
 })
 
 /** The first record that a follower has truncated although its leader has it. */
-function needlesslyTruncated(state: KafkaCluster, name: string, was: Replica, is: Replica): Where | null {
+function findNeedlessTruncation(state: KafkaClusterState, name: string, was: Replica, is: Replica): Where | null {
   const { topicId, leader, leaderEpoch, leadership } = is
   if (leader === null || leadership !== null) return null
   if (was.topicId !== topicId || was.leaderEpoch !== leaderEpoch) return null

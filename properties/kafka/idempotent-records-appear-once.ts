@@ -2,10 +2,10 @@ import { always, type Where } from "../../src/engine/index.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import {
   type CommittedPartition,
-  copyOf,
   guaranteedBelow,
-  type KafkaCluster,
+  type KafkaClusterState,
   mayBeRewritten,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -13,33 +13,33 @@ import {
  * A producer that gets no response can send a record several times. The record must still be stored once. This is
  * checked in the logs of leaders.
  */
-export const idempotentRecordsAppearOnce = always<KafkaCluster>({
+export const idempotentRecordsAppearOnce = always<KafkaClusterState>({
   name: "idempotent-records-appear-once",
   says: "Below a leader's high watermark, every record is stored once, and an idempotent producer's records are in send order, unless an in-sync replica lost data on disk",
   cites: ["kafka.producer-sequence", "kafka.produce-retry"],
   broken(state) {
     for (const stored of storedPartitions(state)) {
       if (stored.isBeingDeleted) continue
-      const where = inLeaders(state, stored)
+      const where = checkLeaderLogs(state, stored)
       if (where !== null) return where
     }
     return null
   },
 })
 
-function inLeaders(state: KafkaCluster, stored: CommittedPartition): Where | null {
+function checkLeaderLogs(state: KafkaClusterState, stored: CommittedPartition): Where | null {
   for (const broker of stored.replicas) {
-    const replica = copyOf(state, stored, broker)
+    const replica = replicaOf(state, stored, broker)
     if (!replica?.leadership || replica.highWatermark < 2) continue
-    const where = repeatedOrOutOfOrder(state, stored, replica.log, replica.highWatermark)
+    const where = findDuplicateOrReordering(state, stored, replica.log, replica.highWatermark)
     if (where !== null) return { partition: stored.partition, broker, ...where }
   }
   return null
 }
 
 /** The first record that is stored twice, or that comes after a later record of the same idempotent producer. */
-function repeatedOrOutOfOrder(
-  state: KafkaCluster,
+function findDuplicateOrReordering(
+  state: KafkaClusterState,
   stored: CommittedPartition,
   log: readonly (ReplicaLogEntry | null)[],
   end: number,

@@ -21,10 +21,10 @@ import { oneRegistrationPerBroker, requestsReachTheLifeTheyAreMeantFor } from ".
 import { reassignmentsStand } from "./reassignments-stand.ts"
 import { highWatermarkNeverFalls, replicasAgree } from "./replicas-agree.ts"
 import { stoppingBrokersStayOutOfIsrs } from "./stopping-brokers-stay-out-of-isrs.ts"
-import type { KafkaCluster } from "./stored-partitions.ts"
+import type { KafkaClusterState } from "./stored-partitions.ts"
 
 /** What brokers and clients guarantee, with ZooKeeper and with KRaft. */
-export const brokerProperties: readonly Property<KafkaCluster>[] = [
+export const brokerProperties: readonly Property<KafkaClusterState>[] = [
   oneLeaderPerEpoch,
   epochsNeverFall,
   acknowledgedRecordsSurvive,

@@ -1,5 +1,5 @@
 import { always } from "../../src/engine/index.ts"
-import { isKraft, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { isKraft, type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /**
  * During a reassignment the removed replicas still count as replicas: they can lead and be in the ISR. A replica that
@@ -7,7 +7,7 @@ import { isKraft, type KafkaCluster, storedPartitions } from "./stored-partition
  * first stores that it is no replica, and then removes it from the ISR. With eligible leader replicas, the ISR of a partition
  * without a leader can be empty.
  */
-export const isrWithinReplicas = always<KafkaCluster>({
+export const isrWithinReplicas = always<KafkaClusterState>({
   name: "isr-within-replicas",
   says: "A partition's replicas are on different brokers, its ISR contains only replicas, and its leader is in the ISR. With ZooKeeper, the ISR always contains a replica, and may include a broker from a just-withdrawn reassignment",
   cites: [

@@ -1,8 +1,8 @@
 import { alwaysNext } from "../../src/engine/index.ts"
-import { guaranteedBelow, type KafkaCluster, mustStayAtLeader, storedPartitions } from "./stored-partitions.ts"
+import { guaranteedBelow, type KafkaClusterState, mustStayAtLeader, storedPartitions } from "./stored-partitions.ts"
 
 /** A consumer may start at the latest offset, or measure its lag by it. A change of leader must not send it back. */
-export const latestOffsetsNeverFall = alwaysNext<KafkaCluster>({
+export const latestOffsetsNeverFall = alwaysNext<KafkaClusterState>({
   name: "latest-offsets-never-fall",
   says: "The latest offset that clients get for a partition never decreases, unless an in-sync replica lost data on disk",
   cites: ["kafka.latest-offset", "kafka.metadata-epoch"],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { type AlwaysNext, alwaysNext, exhaustive, type Model, type Property } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
-import { small } from "../mutants/small-clusters.ts"
+import { smallConfig } from "../mutants/small-clusters.ts"
 import { systems } from "../systems.ts"
 
 const [system] = systems.filter(({ name }) => name === "cluster")
@@ -9,7 +9,9 @@ const [system] = systems.filter(({ name }) => name === "cluster")
 /** The losses that a cluster is checked for, and the steps of the shortest way to one of them. */
 function lossIn(name: string, kafka: object, budgets: Readonly<Record<string, number>>) {
   const prompt = ["clients", "zookeeper", "control", "checkpoints"]
-  const { kafka: standard, ...rest } = small(2, 1, { records: 1, ...budgets }, { prompt }) as { readonly kafka: object }
+  const { kafka: standard, ...rest } = smallConfig(2, 1, { records: 1, ...budgets }, { prompt }) as {
+    readonly kafka: object
+  }
   const config = system?.config.parse({ ...rest, kafka: { ...standard, offsetReset: "earliest", ...kafka } })
   const watched = system?.watched?.(config)
   const properties = (system?.properties(watched) ?? []) as readonly Property<ClusterState>[]

@@ -1,17 +1,17 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
-import { missingRecord } from "./acknowledged-records-survive.ts"
+import { findMissingRecord } from "./acknowledged-records-survive.ts"
 import { consumerSkipsRecord } from "./consumers-skip-nothing.ts"
 import {
   type CommittedPartition,
-  copyOf,
   isKraft,
-  type KafkaCluster,
+  type KafkaClusterState,
   lacksGuarantee,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
 /** This is how `auto.create.topics.enable` works, and operators are surprised all the same. */
-const deletedTopicReturns = sometimes<KafkaCluster>({
+const deletedTopicReturns = sometimes<KafkaClusterState>({
   name: "a-deleted-topic-returns",
   says: "A deleted topic is auto-created again, empty, by a client's request",
   cites: ["kafka.auto-creation"],
@@ -23,21 +23,21 @@ const deletedTopicReturns = sometimes<KafkaCluster>({
  * Whether the leader of a partition lacks a record that was acknowledged with acks=all, or with acks=1. A broker that has
  * just restarted does not lead yet, and another one that has the record may replace it.
  */
-function isLost(state: KafkaCluster, stored: CommittedPartition, acks: "all" | "1"): boolean {
+function isLost(state: KafkaClusterState, stored: CommittedPartition, acks: "all" | "1"): boolean {
   const { acknowledged, acknowledgedByLeader = {} } = state.history
   const records = (acks === "all" ? acknowledged : acknowledgedByLeader)[stored.partition] ?? []
   const end = Number.POSITIVE_INFINITY
   return (
     stored.leader !== null &&
     !stored.isBeingDeleted &&
-    copyOf(state, stored, stored.leader)?.leadership != null &&
-    missingRecord(state, stored, stored.leader, end, records) !== null
+    replicaOf(state, stored, stored.leader)?.leadership != null &&
+    findMissingRecord(state, stored, stored.leader, end, records) !== null
   )
 }
 
 // These are losses that violate no property. An operator wants to know of them all the same.
 
-const lostWithDisk = sometimes<KafkaCluster>({
+const lostWithDisk = sometimes<KafkaClusterState>({
   name: "a-lost-disk-costs-an-acknowledged-record",
   says: "A record acknowledged with acks=all is lost, because an in-sync replica lost it on disk",
   cites: ["kafka.restart"],
@@ -48,7 +48,7 @@ const lostWithDisk = sometimes<KafkaCluster>({
   },
 })
 
-const lostWithLeader = sometimes<KafkaCluster>({
+const lostWithLeader = sometimes<KafkaClusterState>({
   name: "a-record-with-acks-1-is-lost",
   says: "A record acknowledged with acks=1 is lost, because only the previous leader had it",
   cites: ["kafka.produce", "kafka.leader-election"],
@@ -59,7 +59,7 @@ const lostWithLeader = sometimes<KafkaCluster>({
   },
 })
 
-const lostByUncleanElection = sometimes<KafkaCluster>({
+const lostByUncleanElection = sometimes<KafkaClusterState>({
   name: "an-unclean-election-loses-a-record",
   says: "A record acknowledged with acks=all is lost, because a replica outside the ISR was elected",
   cites: ["kafka.unclean-election"],
@@ -72,7 +72,7 @@ const lostByUncleanElection = sometimes<KafkaCluster>({
  * Whether an acknowledged record is out of reach, because the metadata no longer has its partition. With KRaft a broker deletes
  * such a log when it starts. With ZooKeeper the log stays on its disk, but nobody leads it.
  */
-function isForgotten(state: KafkaCluster): boolean {
+function isForgotten(state: KafkaClusterState): boolean {
   const { acknowledged, acknowledgedByLeader = {} } = state.history
   const serving = Object.values(state.replicas).filter((replica) => isKraft(state) || replica?.leadership != null)
   return [...Object.entries(acknowledged), ...Object.entries(acknowledgedByLeader)].some(([partition, records]) =>
@@ -85,7 +85,7 @@ function isForgotten(state: KafkaCluster): boolean {
 }
 
 /** It is reported only in runs that still have all their `deletions`, because a deleted topic looks the same. */
-const lostWithMetadata = (deletions: number): Sometimes<KafkaCluster> =>
+const lostWithMetadata = (deletions: number): Sometimes<KafkaClusterState> =>
   sometimes({
     name: "lost-metadata-costs-an-acknowledged-record",
     says: "No broker serves an acknowledged record any more, because the controllers or ZooKeeper lost its topic's metadata. With KRaft the brokers delete the record",
@@ -95,11 +95,11 @@ const lostWithMetadata = (deletions: number): Sometimes<KafkaCluster> =>
   })
 
 /** Outcomes that violate no property, and that operators want to know of. */
-export const noticesFor = ({
+export const createNotices = ({
   budgets,
 }: {
   readonly budgets: { readonly topicsDeleted: number }
-}): readonly Sometimes<KafkaCluster>[] => [
+}): readonly Sometimes<KafkaClusterState>[] => [
   deletedTopicReturns,
   lostWithDisk,
   lostWithMetadata(budgets.topicsDeleted),

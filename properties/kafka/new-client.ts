@@ -11,10 +11,10 @@ import {
 } from "../../src/model/broker/index.ts"
 import { isServing } from "../../src/model/broker/liveness.ts"
 import { connected } from "../../src/model/network/channels.ts"
-import type { KafkaCluster } from "./stored-partitions.ts"
+import type { KafkaClusterState } from "./stored-partitions.ts"
 
 /** A client that starts in a settled cluster, to find out what the cluster still does. */
-export interface NewClient {
+export interface ProbeClient {
   /** The leader of a partition, if the client finds and reaches it. */
   leaderOf(partition: PartitionName): BrokerId | null
   /** Whether a record that the client sends with acks=all is acknowledged. */
@@ -38,15 +38,15 @@ const stepsMax = 2_000
  * Starts one of the clients again, which asks one broker about the cluster. A real client asks others once a request has timed
  * out. Only protocol steps follow, so that all faults stay.
  */
-export function startClient<S extends KafkaCluster>(
+export function startClient<S extends KafkaClusterState>(
   model: Model<S>,
   settled: S,
   { client, bootstrap, forgets = true }: Start,
-): NewClient {
+): ProbeClient {
   const name = clientProcess(client)
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
   const started = changed(settled, (draft) => {
-    const { clients, budgets, clientChannels } = draft as KafkaCluster as unknown as Changeable
+    const { clients, budgets, clientChannels } = draft as KafkaClusterState as unknown as Changeable
     budgets.records = 2
     // A real consumer returns from its preferred follower to the leader after metadata.max.age.ms.
     for (const [process, one] of Object.entries(clients)) clients[process] = { ...one, preferred: {} }

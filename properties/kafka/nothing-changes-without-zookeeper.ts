@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
-import { areEnough, authoritativeTree, leaderServer } from "../../src/model/zookeeper/index.ts"
-import { type NewlyCommitted, newlyCommitted } from "../zookeeper/committed.ts"
+import { authoritativeTree, includesQuorum, leaderServer } from "../../src/model/zookeeper/index.ts"
+import { type CommittedTxn, listNewlyCommitted } from "../zookeeper/committed.ts"
 
 /**
  * Without a leader that a majority follows, no node is written: no topic, no configuration, no partition state. There
@@ -15,8 +15,9 @@ export const nothingChangesWithoutZooKeeper = alwaysNext<ClusterState>({
   cites: ["zookeeper.write-majority", "kafka.topic-creation", "kafka.topic-deletion", "quorum.majority"],
   broken(before, after) {
     if (before.servers === after.servers) return null
-    const committed = newlyCommitted(before, after)
-    const isHeld = ({ holders }: NewlyCommitted) => areEnough(after.servers, "majority", (id) => holders.includes(id))
+    const committed = listNewlyCommitted(before, after)
+    const isHeld = ({ holders }: CommittedTxn) =>
+      includesQuorum(after.servers, "majority", (id) => holders.includes(id))
     if (committed.every(isHeld)) return null
     if (leaderServer(before) !== null || leaderServer(after) !== null) return null
     const old = authoritativeTree(before).nodes

@@ -11,17 +11,17 @@ export const oneControllerActs = alwaysNext<ClusterState>({
   name: "one-controller-acts",
   says: "In each controller epoch the writes of at most one controller take effect, and a replaced controller changes nothing",
   cites: ["kafka.controller-election", "kafka.controller-write-fencing"],
-  broken: (before, after) => twoInOneEpoch(after) ?? zombieWrite(before, after),
+  broken: (before, after) => findSecondController(after) ?? findZombieWrite(before, after),
 })
 
-function twoInOneEpoch({ controllers }: ClusterState): Where | null {
-  const reigns = new Map<number, string>()
+function findSecondController({ controllers }: ClusterState): Where | null {
+  const controllerByEpoch = new Map<number, string>()
   for (const broker in controllers) {
     const epoch = controllers[broker]?.epoch
     if (epoch === undefined) continue
-    const other = reigns.get(epoch)
+    const other = controllerByEpoch.get(epoch)
     if (other !== undefined) return { controllerEpoch: epoch, brokers: [Number(other), Number(broker)] }
-    reigns.set(epoch, broker)
+    controllerByEpoch.set(epoch, broker)
   }
   return null
 }
@@ -30,7 +30,7 @@ function twoInOneEpoch({ controllers }: ClusterState): Where | null {
  * Finds a state that a replaced controller has written. Every such state carries the controller's epoch. A leader that
  * changes its ISR keeps the leader epoch, so those writes are not counted. Nor is a new topic id, which is in another node.
  */
-function zombieWrite(before: ClusterState, after: ClusterState): Where | null {
+function findZombieWrite(before: ClusterState, after: ClusterState): Where | null {
   if (before.servers === after.servers) return null
   const old = authoritativeTree(before)
   const now = authoritativeTree(after)

@@ -1,29 +1,35 @@
 import { always, type Where } from "../../src/engine/index.ts"
 import type { BrokerId } from "../../src/model/broker/index.ts"
-import { type CommittedPartition, copyOf, type KafkaCluster, storedPartitions, upBrokers } from "./stored-partitions.ts"
+import {
+  type CommittedPartition,
+  type KafkaClusterState,
+  replicaOf,
+  storedPartitions,
+  upBrokers,
+} from "./stored-partitions.ts"
 
 /**
  * Two brokers may both believe to be the leader, but in different epochs. In the stored epoch only the stored leader
  * can lead.
  */
-export const oneLeaderPerEpoch = always<KafkaCluster>({
+export const oneLeaderPerEpoch = always<KafkaClusterState>({
   name: "one-leader-per-epoch",
   says: "A partition has at most one leader in each leader epoch",
   cites: ["kafka.leader-and-isr", "kafka.become-leader", "kafka.leader-election"],
   broken(state) {
     const up = upBrokers(state)
     for (const stored of storedPartitions(state)) {
-      const where = secondLeader(state, stored, up)
+      const where = findSecondLeader(state, stored, up)
       if (where !== null) return where
     }
     return null
   },
 })
 
-function secondLeader(state: KafkaCluster, stored: CommittedPartition, up: readonly BrokerId[]): Where | null {
+function findSecondLeader(state: KafkaClusterState, stored: CommittedPartition, up: readonly BrokerId[]): Where | null {
   const leaders = new Map<number, number>(stored.leader === null ? [] : [[stored.leaderEpoch, stored.leader]])
   for (const broker of up) {
-    const replica = copyOf(state, stored, broker)
+    const replica = replicaOf(state, stored, broker)
     if (!replica?.leadership) continue
     const other = leaders.get(replica.leaderEpoch) ?? broker
     if (other !== broker)

@@ -1,9 +1,11 @@
 import { type AlwaysNext, alwaysNext } from "../../src/engine/index.ts"
-import { type KafkaCluster, storedPartitions, upBrokers } from "./stored-partitions.ts"
+import { type KafkaClusterState, storedPartitions, upBrokers } from "./stored-partitions.ts"
 
 /** A rolling restart relies on this. After other faults a broker may give up on the controller, so only writes may have come before. */
-export const orderlyStopsHandOver = (budgets: Readonly<Record<string, number | undefined>>): AlwaysNext<KafkaCluster> =>
-  alwaysNext<KafkaCluster>({
+export const orderlyStopsHandOver = (
+  budgets: Readonly<Record<string, number | undefined>>,
+): AlwaysNext<KafkaClusterState> =>
+  alwaysNext<KafkaClusterState>({
     name: "orderly-stops-hand-over",
     says: "If nothing else has happened, a controlled shutdown first moves each of the broker's leaderships to another in-sync replica",
     cites: ["kafka.controlled-shutdown"],

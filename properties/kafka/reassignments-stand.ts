@@ -1,11 +1,11 @@
 import { always } from "../../src/engine/index.ts"
-import { type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { type KafkaClusterState, storedPartitions } from "./stored-partitions.ts"
 
 /**
  * An administrator who cancels or replaces a reassignment can rely on it that the earlier one does not return
  * (KIP-455).
  */
-export const reassignmentsStand = always<KafkaCluster>({
+export const reassignmentsStand = always<KafkaClusterState>({
   name: "reassignments-stand",
   says: "Once a reassignment is accepted, only a later request can replace it",
   cites: ["kafka.reassignment", "kafka.reassignment-replacement", "kafka.controller-resignation"],

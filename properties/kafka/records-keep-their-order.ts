@@ -3,15 +3,15 @@ import type { Replica, ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import {
   type CommittedPartition,
-  copyOf,
   guaranteedBelow,
-  type KafkaCluster,
+  type KafkaClusterState,
   mayBeRewritten,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
 /** Kafka does not guarantee this for every producer, so it is checked only on request. */
-export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
+export const recordsKeepTheirOrder: Always<KafkaClusterState> = always({
   name: "records-keep-their-order",
   says: "Below a leader's high watermark, a single producer's records are in the order first sent, except for duplicates. After a data loss on disk, retries of lost records and offsets reused in one leader epoch are exempt too",
   cites: ["kafka.produce-retry", "kafka.produce-timeout"],
@@ -22,8 +22,8 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
     for (const stored of storedPartitions(state)) {
       if (stored.isBeingDeleted) continue
       for (const broker of stored.replicas) {
-        const replica = copyOf(state, stored, broker)
-        const where = replica?.leadership ? overtaken(state, stored, replica) : null
+        const replica = replicaOf(state, stored, broker)
+        const where = replica?.leadership ? findReordering(state, stored, replica) : null
         if (where !== null) return { partition: stored.partition, broker, ...where }
       }
     }
@@ -32,7 +32,11 @@ export const recordsKeepTheirOrder: Always<KafkaCluster> = always({
 })
 
 /** The first record that comes after a later one. A second copy does not count, even if retention has deleted the first. */
-function overtaken(state: KafkaCluster, stored: CommittedPartition, { log, highWatermark }: Replica): Where | null {
+function findReordering(
+  state: KafkaClusterState,
+  stored: CommittedPartition,
+  { log, highWatermark }: Replica,
+): Where | null {
   const seen: ReplicaLogEntry[] = []
   for (const [offset, entry] of log.slice(0, highWatermark).entries()) {
     if (entry === null || entry.content !== undefined || seen.some(({ value }) => value === entry.value)) continue
@@ -52,7 +56,7 @@ function overtaken(state: KafkaCluster, stored: CommittedPartition, { log, highW
  * and a log may mix lost records with their replacements.
  */
 const mayOvertake = (
-  state: KafkaCluster,
+  state: KafkaClusterState,
   stored: CommittedPartition,
   first: ReplicaLogEntry,
   second: ReplicaLogEntry,

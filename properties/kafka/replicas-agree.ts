@@ -2,11 +2,11 @@ import { always, alwaysNext } from "../../src/engine/index.ts"
 import { type BrokerId, type Replica, startsSecondProcess } from "../../src/model/broker/index.ts"
 import {
   type CommittedPartition,
-  copyOf,
   guaranteedBelow,
   isSameEntry,
-  type KafkaCluster,
+  type KafkaClusterState,
   mayBeRewritten,
+  replicaOf,
   storedPartitions,
 } from "./stored-partitions.ts"
 
@@ -16,21 +16,21 @@ import {
  * follower agrees with its leader up to the last offset from which it has fetched. There is one exception. If a leader
  * has lost records and appends others in the same epoch, nothing distinguishes the two.
  */
-export const replicasAgree = always<KafkaCluster>({
+export const replicasAgree = always<KafkaClusterState>({
   name: "replicas-agree",
   says: "Replicas of a partition agree on every record below their high watermarks, unless an in-sync replica lost data on disk",
   cites: ["kafka.truncation", "kafka.fetch-response", "kafka.end-offset-for-epoch", "kafka.restart"],
   broken(state) {
     for (const stored of storedPartitions(state)) {
       if (stored.isBeingDeleted) continue
-      const copies: Copy[] = []
+      const replicas: BrokerReplica[] = []
       for (const broker of stored.replicas) {
-        const replica = copyOf(state, stored, broker)
-        if (replica) copies.push({ broker, replica })
+        const replica = replicaOf(state, stored, broker)
+        if (replica) replicas.push({ broker, replica })
       }
-      for (const [index, a] of copies.entries()) {
-        for (const b of copies.slice(index + 1)) {
-          const offset = disagreement(state, stored, a.replica, b.replica, agreedBelow(state, stored, a, b))
+      for (const [index, a] of replicas.entries()) {
+        for (const b of replicas.slice(index + 1)) {
+          const offset = findDisagreement(state, stored, a.replica, b.replica, agreedBelow(state, stored, a, b))
           if (offset === null) continue
           return {
             partition: stored.partition,
@@ -45,25 +45,25 @@ export const replicasAgree = always<KafkaCluster>({
   },
 })
 
-interface Copy {
+interface BrokerReplica {
   readonly broker: BrokerId
   readonly replica: Replica
 }
 
 /** The offset below which two replicas must agree, up to their high watermarks. */
-function agreedBelow(state: KafkaCluster, stored: CommittedPartition, a: Copy, b: Copy): number {
+function agreedBelow(state: KafkaClusterState, stored: CommittedPartition, a: BrokerReplica, b: BrokerReplica): number {
   const guaranteed = guaranteedBelow(state, stored)
   if (guaranteed === Number.POSITIVE_INFINITY) return guaranteed
   return Math.max(guaranteed, fetchedBelow(a.replica, b), fetchedBelow(b.replica, a))
 }
 
 /** The last offset from which a follower has fetched, if leader and follower are in the same epoch. */
-const fetchedBelow = ({ leadership, leaderEpoch }: Replica, { broker, replica }: Copy): number =>
+const fetchedBelow = ({ leadership, leaderEpoch }: Replica, { broker, replica }: BrokerReplica): number =>
   leaderEpoch === replica.leaderEpoch ? (leadership?.followers[broker] ?? 0) : 0
 
 /** The first offset below a limit and both high watermarks at which two replicas have different records. */
-function disagreement(
-  state: KafkaCluster,
+function findDisagreement(
+  state: KafkaClusterState,
   stored: CommittedPartition,
   a: Replica,
   b: Replica,
@@ -79,7 +79,7 @@ function disagreement(
 }
 
 /** The high watermark of a follower can fall, when its leader sends a lower one. That of a leader never does. */
-export const highWatermarkNeverFalls = alwaysNext<KafkaCluster>({
+export const highWatermarkNeverFalls = alwaysNext<KafkaClusterState>({
   name: "high-watermark-never-falls",
   says: "A leader's high watermark never decreases while it leads, and never exceeds its log end offset",
   cites: ["kafka.high-watermark"],

@@ -1,24 +1,24 @@
 import { always, type Where } from "../../src/engine/index.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
-import { copyOf, type KafkaCluster, storedPartitions } from "./stored-partitions.ts"
+import { type KafkaClusterState, replicaOf, storedPartitions } from "./stored-partitions.ts"
 
 /** This holds even after records were lost: the refusal of the next batch is how a producer learns of that. */
-export const sequencesHaveNoGaps = always<KafkaCluster>({
+export const sequencesHaveNoGaps = always<KafkaClusterState>({
   name: "sequences-have-no-gaps",
   says: "In a leader's log, no batch of an idempotent producer skips a sequence number",
   cites: ["kafka.sequence-gap"],
   broken(state) {
     for (const stored of storedPartitions(state))
       for (const broker of stored.replicas) {
-        const replica = copyOf(state, stored, broker)
-        const gap = replica?.leadership ? gapIn(replica.log) : null
+        const replica = replicaOf(state, stored, broker)
+        const gap = replica?.leadership ? findSequenceGap(replica.log) : null
         if (gap !== null) return { partition: stored.partition, broker, ...gap }
       }
     return null
   },
 })
 
-function gapIn(log: readonly (ReplicaLogEntry | null)[]): Where | null {
+function findSequenceGap(log: readonly (ReplicaLogEntry | null)[]): Where | null {
   const lastOf = new Map<string, ReplicaLogEntry["producer"]>()
   for (const entry of log) {
     if (entry?.producer === undefined) continue

@@ -15,29 +15,29 @@ import { metadataInZooKeeper } from "../../src/model/zk-mode/index.ts"
 export type { CommittedPartition } from "../../src/model/broker/index.ts"
 
 /** A cluster of brokers, with ZooKeeper or with KRaft. */
-export type KafkaCluster = ClusterState | KraftCluster
+export type KafkaClusterState = ClusterState | KraftCluster
 
 /** Whether a cluster has no ZooKeeper. */
-export const isKraft = (state: KafkaCluster): state is KraftCluster => "metadataLog" in state
+export const isKraft = (state: KafkaClusterState): state is KraftCluster => "metadataLog" in state
 
 /** The committed metadata: the brokers that may lead, the topics, and each partition's leader, epoch, replicas and ISR. */
-export const storedMetadata = (state: KafkaCluster): StoredMetadata =>
+export const storedMetadata = (state: KafkaClusterState): StoredMetadata =>
   isKraft(state) ? metadataInLog(state) : metadataInZooKeeper(state)
 
 /** Whether a step has certainly left the metadata as it was. This is quick to tell. */
-export const hasSameMetadata = (before: KafkaCluster, after: KafkaCluster): boolean =>
+export const hasSameMetadata = (before: KafkaClusterState, after: KafkaClusterState): boolean =>
   isKraft(before) || isKraft(after)
     ? storedMetadata(before) === storedMetadata(after)
     : before.servers === after.servers
 
 /** The partitions that have a committed state. */
 export const storedPartitions = derived(
-  (state: KafkaCluster): readonly CommittedPartition[] => storedMetadata(state).partitions,
+  (state: KafkaClusterState): readonly CommittedPartition[] => storedMetadata(state).partitions,
 )
 
 /** A broker's replica of a partition. Null if it has none, or only one from a deleted topic of the same name. */
-export function copyOf(
-  state: KafkaCluster,
+export function replicaOf(
+  state: KafkaClusterState,
   { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
   broker: BrokerId,
 ): Replica | null {
@@ -45,10 +45,10 @@ export function copyOf(
   return replica?.topicId === topicId ? replica : null
 }
 
-type Kept = Replica["log"][number] | undefined
+type OptionalEntry = Replica["log"][number] | undefined
 
 /** Whether two logs have the same record or marker at an offset, from the same epoch. */
-export const isSameEntry = (a: Kept, b: Kept): boolean =>
+export const isSameEntry = (a: OptionalEntry, b: OptionalEntry): boolean =>
   a?.value === b?.value && a?.epoch === b?.epoch && sameData(a?.content, b?.content)
 
 /**
@@ -56,12 +56,12 @@ export const isSameEntry = (a: Kept, b: Kept): boolean =>
  * lost data, or 0 if the topic is being deleted.
  */
 export const guaranteedBelow = (
-  { history }: KafkaCluster,
+  { history }: KafkaClusterState,
   { partition, topicId, isBeingDeleted }: CommittedPartition,
 ): number => (isBeingDeleted ? 0 : (history.atRisk[`${topicId}/${partition}`] ?? Number.POSITIVE_INFINITY))
 
 /** Whether Kafka guarantees nothing about some records of a partition. */
-export const lacksGuarantee = (state: KafkaCluster, stored: CommittedPartition): boolean =>
+export const lacksGuarantee = (state: KafkaClusterState, stored: CommittedPartition): boolean =>
   guaranteedBelow(state, stored) !== Number.POSITIVE_INFINITY
 
 /**
@@ -69,13 +69,13 @@ export const lacksGuarantee = (state: KafkaCluster, stored: CommittedPartition):
  * records from the lost ones.
  */
 const isRewritten = (
-  { history }: KafkaCluster,
+  { history }: KafkaClusterState,
   { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
 ): boolean => history.rewritten.includes(`${topicId}/${partition}`)
 
 /** The last leader epoch in any log of a partition that has lost data, or -1. No disk has lost a record of a later epoch. */
 export function lastLostEpoch(
-  { history }: KafkaCluster,
+  { history }: KafkaClusterState,
   { partition, topicId }: Pick<CommittedPartition, "partition" | "topicId">,
 ): number {
   const losses = Object.entries(history.lostEpochs).filter(([key]) => key.endsWith(`/${topicId}/${partition}`))
@@ -87,7 +87,7 @@ export function lastLostEpoch(
  * epoch, a leader may commit a record because of a fetch from before the loss.
  */
 export const isAfterLosses = (
-  state: KafkaCluster,
+  state: KafkaClusterState,
   stored: CommittedPartition,
   { committedEpoch }: CommitAfterLoss,
 ): boolean => committedEpoch !== undefined && !stored.isBeingDeleted && committedEpoch > lastLostEpoch(state, stored)
@@ -97,7 +97,7 @@ export const isAfterLosses = (
  * follower's loss can spread only through an election. A leader that has lost records may reuse offsets that its followers have passed.
  */
 export const isSparedByLosses = (
-  state: KafkaCluster,
+  state: KafkaClusterState,
   stored: CommittedPartition,
   broker: BrokerId,
   { committedEpoch }: CommitAfterLoss,
@@ -110,13 +110,17 @@ export const isSparedByLosses = (
   )
 
 /** Whether no data loss explains that the current leader lacks a committed record. */
-export const mustStayAtLeader = (state: KafkaCluster, stored: CommittedPartition, record: CommitAfterLoss): boolean =>
+export const mustStayAtLeader = (
+  state: KafkaClusterState,
+  stored: CommittedPartition,
+  record: CommitAfterLoss,
+): boolean =>
   isAfterLosses(state, stored, record) ||
   (stored.leader !== null && isSparedByLosses(state, stored, stored.leader, record))
 
 /** Whether an entry is from an epoch in which a leader may have used an offset twice. Later epochs are not affected. */
 export const mayBeRewritten = (
-  state: KafkaCluster,
+  state: KafkaClusterState,
   stored: Pick<CommittedPartition, "partition" | "topicId">,
   entry: { readonly epoch: number } | null | undefined,
 ): boolean => isRewritten(state, stored) && (entry?.epoch ?? -1) <= lastLostEpoch(state, stored)
@@ -125,11 +129,11 @@ export const mayBeRewritten = (
  * Whether a broker has lost data of a partition, and the KRaft controller has not committed its restart yet. It serves nothing
  * until then, and its registration ends its leaderships and its eligibility.
  */
-export function awaitsRegistration(state: KafkaCluster, stored: CommittedPartition, broker: BrokerId): boolean {
+export function awaitsRegistration(state: KafkaClusterState, stored: CommittedPartition, broker: BrokerId): boolean {
   if (!state.history.lossy.includes(broker) || !isKraft(state)) return false
   const hasLostRecords = state.history.lostEpochs[`${broker}/${stored.topicId}/${stored.partition}`] !== undefined
   // A second process starts without the replica, while the first one may still acknowledge records.
-  if (!hasLostRecords && copyOf(state, stored, broker) !== null) return false
+  if (!hasLostRecords && replicaOf(state, stored, broker) !== null) return false
   const epoch = state.brokers[broker]?.brokerEpoch ?? state.followers[broker]?.registering ?? null
   return epoch === null || epoch > state.metadataLog.committed
 }
@@ -138,15 +142,15 @@ export function awaitsRegistration(state: KafkaCluster, stored: CommittedPartiti
  * The offset below which a broker may lack records because they were deleted on purpose. New records can reuse lost offsets, so
  * there only the broker's own log start offset shows a deletion.
  */
-export function deletedBelow(state: KafkaCluster, stored: CommittedPartition, broker: BrokerId | null): number {
+export function deletedBelow(state: KafkaClusterState, stored: CommittedPartition, broker: BrokerId | null): number {
   const deleted = state.history.deletedBelow[`${stored.topicId}/${stored.partition}`] ?? 0
   const guaranteed = guaranteedBelow(state, stored)
   if (deleted <= guaranteed || broker === null) return deleted
-  return Math.min(deleted, Math.max(guaranteed, copyOf(state, stored, broker)?.logStart ?? 0))
+  return Math.min(deleted, Math.max(guaranteed, replicaOf(state, stored, broker)?.logStart ?? 0))
 }
 
 /** The running brokers. */
-export const upBrokers = derived(({ brokers }: KafkaCluster): readonly BrokerId[] =>
+export const upBrokers = derived(({ brokers }: KafkaClusterState): readonly BrokerId[] =>
   Object.keys(brokers)
     .map(Number)
     .filter((broker) => brokers[broker]?.status === "up"),
@@ -154,14 +158,14 @@ export const upBrokers = derived(({ brokers }: KafkaCluster): readonly BrokerId[
 
 /** The running brokers, without those whose disk with the partition has failed. */
 export const brokersWithDisk = (
-  state: KafkaCluster,
+  state: KafkaClusterState,
   { partition }: Pick<CommittedPartition, "partition">,
 ): BrokerId[] => upBrokers(state).filter((broker) => state.replicas[replicaName(broker, partition)]?.isOffline !== true)
 
 /** Whether no running broker leads a partition, although all its replicas run with working disks and nobody deletes it. */
-export function lacksOnlyALeader(state: KafkaCluster, stored: CommittedPartition): boolean {
+export function lacksOnlyALeader(state: KafkaClusterState, stored: CommittedPartition): boolean {
   const { leader, replicas, isBeingDeleted } = stored
   const up = brokersWithDisk(state, stored)
   if (isBeingDeleted || !replicas.every((broker) => up.includes(broker))) return false
-  return leader === null || !up.includes(leader) || copyOf(state, stored, leader)?.leadership == null
+  return leader === null || !up.includes(leader) || replicaOf(state, stored, leader)?.leadership == null
 }

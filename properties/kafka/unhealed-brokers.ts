@@ -2,13 +2,13 @@ import { type AfterHealing, afterHealing, type Where } from "../../src/engine/in
 import { type BrokerId, type CommittedPartition, topicOf } from "../../src/model/broker/index.ts"
 import {
   brokersWithDisk,
-  copyOf,
   guaranteedBelow,
   isKraft,
   isSameEntry,
-  type KafkaCluster,
+  type KafkaClusterState,
   lacksOnlyALeader,
   mayBeRewritten,
+  replicaOf,
   storedMetadata,
   storedPartitions,
   upBrokers,
@@ -18,47 +18,47 @@ import {
 export const partOfClusterHeals = { partOf: { name: "cluster-heals", says: "Once faults stop, the cluster recovers" } }
 
 /** The parts of `cluster-heals` that both modes share. */
-export const brokersHeal: readonly AfterHealing<KafkaCluster>[] = [
+export const brokersHeal: readonly AfterHealing<KafkaClusterState>[] = [
   afterHealing({
     name: "brokers-register",
     ...partOfClusterHeals,
     says: "Once faults stop, every running broker is registered, and may lead",
     cites: ["kafka.broker-startup"],
-    broken: unregisteredBroker,
+    broken: findUnregisteredBroker,
   }),
   afterHealing({
     name: "partitions-get-leaders",
     ...partOfClusterHeals,
     says: "Once faults stop, a partition has a leader if an in-sync replica or all replicas are running. No dead broker stays leader if there is a controller",
     cites: ["kafka.broker-failure", "kafka.failover-offline-replicas"],
-    broken: inAnyPartition(missingLeader),
+    broken: checkEachPartition(findMissingLeader),
   }),
   afterHealing({
     name: "replicas-catch-up",
     ...partOfClusterHeals,
     says: "Once faults stop, the ISR of a partition with a leader has all running replicas, and only replicas. They have the leader's log and high watermark",
     cites: ["kafka.isr-expansion"],
-    broken: inAnyPartition(replicaOutOfSync),
+    broken: checkEachPartition(findOutOfSyncReplica),
   }),
   afterHealing({
     name: "reassignments-complete",
     ...partOfClusterHeals,
     says: "Once faults stop, a reassignment completes if the leader and all target replicas run",
     cites: ["kafka.reassignment", "kafka.reassignment-replacement"],
-    broken: inAnyPartition(unfinishedReassignment),
+    broken: checkEachPartition(findStuckReassignment),
   }),
   afterHealing({
     name: "removed-replicas-stop",
     ...partOfClusterHeals,
     says: "Once faults stop, no broker leads or fetches a partition not assigned to it",
     cites: ["kafka.stop-replica", "kafka.stray-replicas"],
-    broken: inAnyPartition(strayReplica),
+    broken: checkEachPartition(findStrayReplica),
   }),
 ]
 
 /** Checks each partition, except those of topics that are being deleted. */
-function inAnyPartition(broken: (state: KafkaCluster, stored: CommittedPartition) => Where | null) {
-  return (state: KafkaCluster): Where | null => {
+function checkEachPartition(broken: (state: KafkaClusterState, stored: CommittedPartition) => Where | null) {
+  return (state: KafkaClusterState): Where | null => {
     for (const stored of storedPartitions(state)) {
       const where = stored.isBeingDeleted ? null : broken(state, stored)
       if (where !== null) return where
@@ -67,13 +67,13 @@ function inAnyPartition(broken: (state: KafkaCluster, stored: CommittedPartition
   }
 }
 
-function unregisteredBroker(state: KafkaCluster): Where | null {
+function findUnregisteredBroker(state: KafkaClusterState): Where | null {
   const { brokers } = storedMetadata(state)
   const missing = upBrokers(state).find((broker) => brokers[broker] === undefined)
   return missing === undefined ? null : { what: "a broker is not registered", broker: missing }
 }
 
-function missingLeader(state: KafkaCluster, stored: CommittedPartition): Where | null {
+function findMissingLeader(state: KafkaClusterState, stored: CommittedPartition): Where | null {
   const { partition, leader, isr, replicas } = stored
   const up = brokersWithDisk(state, stored)
   if (leader === null || !up.includes(leader)) {
@@ -87,41 +87,41 @@ function missingLeader(state: KafkaCluster, stored: CommittedPartition): Where |
     : null
 }
 
-function replicaOutOfSync(state: KafkaCluster, stored: CommittedPartition): Where | null {
+function findOutOfSyncReplica(state: KafkaClusterState, stored: CommittedPartition): Where | null {
   const { partition, leader, isr, replicas } = stored
   const up = brokersWithDisk(state, stored)
   if (leader === null || !up.includes(leader)) return null
-  const removed = isr.find((broker) => !copyOf(state, stored, leader)?.replicas.includes(broker))
+  const removed = isr.find((broker) => !replicaOf(state, stored, leader)?.replicas.includes(broker))
   if (removed !== undefined) return { what: "an ISR outside the replicas", partition, broker: removed, isr, replicas }
   const behind = replicas.find((broker) => up.includes(broker) && !isInSync(state, stored, leader, broker))
   return behind === undefined ? null : { what: "a living replica out of sync", partition, broker: behind, leader, isr }
 }
 
 /** The reassignment of a partition that is still running, as the location of a violation. */
-export function openReassignment({ partition, replicas, target, adding }: CommittedPartition): Where | null {
+export function findOpenReassignment({ partition, replicas, target, adding }: CommittedPartition): Where | null {
   const what = "a reassignment left unfinished"
   if (replicas.length > target.length) return { what, partition, replicas, target }
   return adding === undefined ? null : { what, partition, replicas, target, adding }
 }
 
-function unfinishedReassignment(state: KafkaCluster, stored: CommittedPartition): Where | null {
-  const where = openReassignment(stored)
+function findStuckReassignment(state: KafkaClusterState, stored: CommittedPartition): Where | null {
+  const where = findOpenReassignment(stored)
   if (where === null || stored.leader === null) return null
   const up = brokersWithDisk(state, stored)
   return [stored.leader, ...stored.target].every((broker) => up.includes(broker)) ? where : null
 }
 
-function strayReplica(state: KafkaCluster, stored: CommittedPartition): Where | null {
+function findStrayReplica(state: KafkaClusterState, stored: CommittedPartition): Where | null {
   const { partition, replicas } = stored
   const broker = upBrokers(state).find((one) => {
-    const copy = replicas.includes(one) ? null : copyOf(state, stored, one)
-    return copy !== null && (copy.leadership !== null || copy.fetcher !== null)
+    const replica = replicas.includes(one) ? null : replicaOf(state, stored, one)
+    return replica !== null && (replica.leadership !== null || replica.fetcher !== null)
   })
   return broker === undefined ? null : { what: "a stray replica", partition, broker, replicas }
 }
 
 /** Whether the ISR is too small for the high watermark to advance. */
-function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: CommittedPartition): boolean {
+function isBelowMinIsr(state: KafkaClusterState, { partition, isr, replicas }: CommittedPartition): boolean {
   const { minInsyncReplicas = 1 } = storedMetadata(state).topics[topicOf(partition)] ?? {}
   return isr.length < Math.min(minInsyncReplicas, replicas.length)
 }
@@ -131,9 +131,9 @@ function isBelowMinIsr(state: KafkaCluster, { partition, isr, replicas }: Commit
  * leader. If a leader has lost records and appends others in the same epoch, nothing distinguishes the two, and the
  * logs can differ in the records up to that epoch.
  */
-function isInSync(state: KafkaCluster, stored: CommittedPartition, leader: BrokerId, broker: BrokerId): boolean {
-  const replica = copyOf(state, stored, broker)
-  const leaderReplica = copyOf(state, stored, leader)
+function isInSync(state: KafkaClusterState, stored: CommittedPartition, leader: BrokerId, broker: BrokerId): boolean {
+  const replica = replicaOf(state, stored, broker)
+  const leaderReplica = replicaOf(state, stored, leader)
   if (!replica || !leaderReplica || !stored.isr.includes(broker) || replica.leaderEpoch !== stored.leaderEpoch)
     return false
   if ((replica.leadership !== null) !== (broker === leader)) return false

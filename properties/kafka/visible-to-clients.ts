@@ -1,21 +1,21 @@
 import type { Model } from "../../src/engine/index.ts"
 import type { DataPlane } from "../../src/model/broker/index.ts"
 import { kafkaDefinition } from "../../src/oracle/history/kafka/definition.ts"
-import { allowedHistories, endOfHistory } from "../allowed-histories.ts"
-import { type Inclusion, inclusionIn } from "../trace-inclusion.ts"
-import { clientEvents, finalReads } from "./client-history.ts"
+import { createHistoryAutomaton, endOfHistory } from "../allowed-histories.ts"
+import { checkInclusion, type InclusionResult } from "../trace-inclusion.ts"
+import { createFinalReads, listClientEvents } from "./client-history.ts"
 
 /**
  * Whether clients of a partition can see nothing that the history checker calls impossible. Where nothing is left to happen,
  * the whole partition is read.
  */
-export const visibleToClients = <S extends DataPlane>(model: Model<S>, partition: string): Inclusion =>
-  inclusionIn<S>(
+export const checkClientHistories = <S extends DataPlane>(model: Model<S>, partition: string): InclusionResult =>
+  checkInclusion<S>(
     model,
-    allowedHistories(kafkaDefinition, {}, partition),
+    createHistoryAutomaton(kafkaDefinition, {}, partition),
     (before, step, after) => {
-      const events = clientEvents(before, step, after)
+      const events = listClientEvents(before, step, after)
       return events.length === 0 ? null : JSON.stringify(events)
     },
-    (last) => JSON.stringify([...finalReads(last), endOfHistory]),
+    (last) => JSON.stringify([...createFinalReads(last), endOfHistory]),
   )

@@ -4,18 +4,18 @@ import { internalTopicKeys } from "../../src/model/transactions/replicated/confi
 import { upTo } from "../../src/model/up-to.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { leadersKnowTheirIsr } from "./leaders-know-their-isr.ts"
-import { type NewClient, startClient } from "./new-client.ts"
-import { copyOf, type KafkaCluster, lacksOnlyALeader, storedMetadata, upBrokers } from "./stored-partitions.ts"
+import { type ProbeClient, startClient } from "./new-client.ts"
+import { type KafkaClusterState, lacksOnlyALeader, replicaOf, storedMetadata, upBrokers } from "./stored-partitions.ts"
 
 /** The partitions of all topics that clients use and nobody deletes, also those that never had a leader. */
-const partitionsOf = (state: KafkaCluster): readonly string[] =>
+const partitionsOf = (state: KafkaClusterState): readonly string[] =>
   Object.entries(storedMetadata(state).topics).flatMap(([topic, { assignment, isBeingDeleted }]) =>
     isBeingDeleted || ("coordinators" in state && topic in internalTopicKeys)
       ? []
       : assignment.map((_, index) => partitionName(topic, index)),
   )
 
-const partitionsAreLed = whileFaultsStay<KafkaCluster>({
+const partitionsAreLed = whileFaultsStay<KafkaClusterState>({
   name: "partitions-are-led",
   says: "While faults last, every partition eventually has a leader",
   cites: ["kafka.leader-election"],
@@ -24,7 +24,7 @@ const partitionsAreLed = whileFaultsStay<KafkaCluster>({
     for (const partition of partitionsOf(state)) {
       const stored = partitions.find((one) => one.partition === partition)
       const { leader = null, isr = [] } = stored ?? {}
-      const isLed = stored !== undefined && leader !== null && copyOf(state, stored, leader)?.leadership != null
+      const isLed = stored !== undefined && leader !== null && replicaOf(state, stored, leader)?.leadership != null
       if (!isLed || !upBrokers(state).includes(leader)) return { what: "a partition without a leader", partition, isr }
     }
     return null
@@ -36,7 +36,7 @@ const partitionsAreLed = whileFaultsStay<KafkaCluster>({
  * brokers that are no replicas any more, so nobody can be elected. With ZooKeeper it also violates it if the controller loses
  * the response to the creation of a partition's state (leaderless-partition). The stored leader then never learns that it leads.
  */
-export const partitionsComeBack = afterHealing<KafkaCluster>({
+export const partitionsComeBack = afterHealing<KafkaClusterState>({
   name: "partitions-come-back",
   says: "Once faults stop, every partition whose replicas all run has a leader",
   cites: ["kafka.leader-election", "kafka.reassignment", "kafka.repeated-creation"],
@@ -58,15 +58,15 @@ interface Clients {
  * What users expect of a cluster while something is broken. Every cluster violates these properties with enough faults, so they are
  * checked only on request.
  */
-export function propertiesWhileFaultsStay<S extends KafkaCluster>(
+export function propertiesWhileFaultsStay<S extends KafkaClusterState>(
   { clients, consumer }: Clients,
   modelWith: (consumer: Clients["consumer"]) => Model<S>,
 ): readonly AfterHealing<S>[] {
   const models: Partial<Record<Clients["consumer"], Model<S>>> = {}
   /** The first partition that is refused to every new client, or to one `running` client, whichever broker it asks about the cluster. */
-  const refused = (
+  const findUnavailable = (
     state: S,
-    isServed: (client: NewClient, partition: string) => boolean,
+    isServed: (client: ProbeClient, partition: string) => boolean,
     running?: number,
     consumers: Clients["consumer"] = "idle",
   ): Where | null => {
@@ -77,7 +77,7 @@ export function propertiesWhileFaultsStay<S extends KafkaCluster>(
     // A search passes a view of the state, which steps cannot change.
     const isView = Object.getOwnPropertyDescriptor(state, "brokers")?.get !== undefined
     const settled = !isView && Object.isFrozen(state) ? state : (JSON.parse(JSON.stringify(state)) as S)
-    const started: NewClient[] = []
+    const started: ProbeClient[] = []
     const forgets = running === undefined
     const all = (forgets ? upTo(clients) : [running]).flatMap((client) =>
       upBrokers(settled).map((bootstrap) => ({ client, bootstrap, forgets })),
@@ -94,9 +94,9 @@ export function propertiesWhileFaultsStay<S extends KafkaCluster>(
       storedMetadata(settled).partitions.find((stored) => stored.partition === partition) ?? {}
     return { partition, leader, isr }
   }
-  const unread = (state: S, running: number): Where | null => {
+  const findUnreadable = (state: S, running: number): Where | null => {
     if (consumer === "idle") return null
-    const where = refused(state, (client, partition) => client.canRead(partition), running, "reads")
+    const where = findUnavailable(state, (client, partition) => client.canRead(partition), running, "reads")
     return where && { what: "a consumer that reads no new record", ...where }
   }
   return [
@@ -110,7 +110,8 @@ export function propertiesWhileFaultsStay<S extends KafkaCluster>(
         // Without clients, the loop still runs once, to throw the usage error.
         for (const running of upTo(Math.max(clients, 1))) {
           const where =
-            refused(state, (client, partition) => client.canWrite(partition), running) ?? unread(state, running)
+            findUnavailable(state, (client, partition) => client.canWrite(partition), running) ??
+            findUnreadable(state, running)
           if (where !== null) return { client: running, ...where }
         }
         return null
@@ -121,13 +122,13 @@ export function propertiesWhileFaultsStay<S extends KafkaCluster>(
       name: "writes-go-on",
       says: "While faults last, a new client can eventually write to every partition with acks=all",
       cites: ["kafka.produce", "kafka.min-insync-replicas", "kafka.leader-election"],
-      broken: (state) => refused(state, (client, partition) => client.canWrite(partition)),
+      broken: (state) => findUnavailable(state, (client, partition) => client.canWrite(partition)),
     }),
     whileFaultsStay<S>({
       name: "reads-go-on",
       says: "While faults last, a new client eventually reaches every partition leader for reads",
       cites: ["kafka.consumer-read", "kafka.bootstrap", "kafka.leader-election"],
-      broken: (state) => refused(state, (client, partition) => client.leaderOf(partition) !== null),
+      broken: (state) => findUnavailable(state, (client, partition) => client.leaderOf(partition) !== null),
     }),
   ]
 }

@@ -8,16 +8,16 @@ export const answeredIsCommitted = always<KraftCluster>({
   name: "answered-is-committed",
   says: "A change acknowledged by a controller stays in the metadata log. No broker has an uncommitted registration or ISR",
   cites: ["kraft.commit", "kraft.failover"],
-  broken: (state) => registrations(state) ?? partitions(state),
+  broken: (state) => checkRegistrations(state) ?? checkPartitions(state),
 })
 
-function registrations(state: KraftCluster): Where | null {
+function checkRegistrations(state: KraftCluster): Where | null {
   const { committed } = state.metadataLog
   const early = upBrokers(state).find((broker) => (state.brokers[broker]?.brokerEpoch ?? 0) > committed)
   return early === undefined ? null : { broker: early, brokerEpoch: state.brokers[early]?.brokerEpoch, committed }
 }
 
-function partitions(state: KraftCluster): Where | null {
+function checkPartitions(state: KraftCluster): Where | null {
   for (const { partition, topicId, partitionEpoch } of storedPartitions(state))
     for (const broker of upBrokers(state)) {
       const replica = state.replicas[replicaName(broker, partition)]

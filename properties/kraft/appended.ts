@@ -1,7 +1,7 @@
 import type { KraftCluster, MetadataImage } from "../../src/model/kraft/index.ts"
 
 /** The newest metadata before and after a step. */
-export interface Appended {
+export interface MetadataChange {
   readonly was: MetadataImage
   readonly is: MetadataImage
 }
@@ -10,7 +10,7 @@ export interface Appended {
  * What a controller has decided in a step, or null if it has decided nothing. A new controller can lack the records that were not
  * committed. Its metadata then differs, but not by a decision.
  */
-export function appended(before: KraftCluster, after: KraftCluster): Appended | null {
+export function findMetadataChange(before: KraftCluster, after: KraftCluster): MetadataChange | null {
   const was = before.metadataLog.versions.at(-1)
   const is = after.metadataLog.versions.at(-1)
   if (!was || !is || was.metadata === is.metadata) return null

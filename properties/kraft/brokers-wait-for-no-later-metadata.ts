@@ -7,11 +7,11 @@ export const brokersWaitForNoLaterMetadata = alwaysNext<KraftCluster>({
   says: "A heartbeat unfences a broker that has read its own registration. A controlled shutdown waits only until the other brokers have read of it, not for later metadata",
   cites: ["kraft.unfencing", "kraft.controlled-shutdown"],
   broken: (before, after, { action, choice }) =>
-    stopping(before, after) ??
-    (action === "SendHeartbeat" ? unfencing(before, after, (choice as { readonly broker: number }).broker) : null),
+    checkShutdowns(before, after) ??
+    (action === "SendHeartbeat" ? checkUnfencing(before, after, (choice as { readonly broker: number }).broker) : null),
 })
 
-function stopping({ controller: was }: KraftCluster, { controller: is }: KraftCluster): Where | null {
+function checkShutdowns({ controller: was }: KraftCluster, { controller: is }: KraftCluster): Where | null {
   // A new controller chooses its own offset. With `prompt` it does so in the step in which it takes over.
   if (was === is || was.epoch !== is.epoch) return null
   for (const [id, offset] of Object.entries(is.stopping)) {
@@ -21,7 +21,7 @@ function stopping({ controller: was }: KraftCluster, { controller: is }: KraftCl
   return null
 }
 
-function unfencing(before: KraftCluster, after: KraftCluster, broker: number): Where | null {
+function checkUnfencing(before: KraftCluster, after: KraftCluster, broker: number): Where | null {
   const registration = before.metadataLog.versions.at(-1)?.metadata.brokers[broker]
   const position = before.followers[broker]?.position ?? null
   if (!registration?.isFenced || before.brokers[broker]?.shutdown !== null || position === null) return null

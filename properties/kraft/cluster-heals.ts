@@ -25,7 +25,7 @@ const reassignmentsWaitOnlyForNewReplicas = afterHealing<KraftCluster>({
   ...partOfClusterHeals,
   says: "Once faults stop, a reassignment completes if the partition has a leader and the new replicas run. Only one that lowers the replication factor may wait for the others",
   cites: ["kraft.reassignment"],
-  broken: reassignments,
+  broken: findStuckReassignment,
 })
 
 /** The parts of `cluster-heals` with KRaft. */
@@ -36,7 +36,7 @@ export const clusterHealsParts: readonly AfterHealing<KraftCluster>[] = [
 ]
 
 /** A replica that stays can be missing forever. Unless there will be fewer replicas, nothing waits for it. */
-function reassignments(state: KraftCluster): Where | null {
+function findStuckReassignment(state: KraftCluster): Where | null {
   for (const [partition, { leader, adding, removing, replicas }] of Object.entries(
     committedVersion(state).metadata.partitions,
   )) {

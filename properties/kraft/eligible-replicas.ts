@@ -2,9 +2,9 @@ import { sameData } from "../../src/engine/data.ts"
 import { always, alwaysNext } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { missingRecord } from "../kafka/acknowledged-records-survive.ts"
+import { findMissingRecord } from "../kafka/acknowledged-records-survive.ts"
 import { storedMetadata, storedPartitions } from "../kafka/stored-partitions.ts"
-import { appended } from "./appended.ts"
+import { findMetadataChange } from "./appended.ts"
 
 /** The controller elects an eligible replica without looking at its log, so that log must be complete. */
 export const eligibleReplicasAreComplete = always<KraftCluster>({
@@ -14,7 +14,7 @@ export const eligibleReplicasAreComplete = always<KraftCluster>({
   broken(state) {
     for (const stored of storedPartitions(state))
       for (const broker of stored.elr ?? []) {
-        const where = missingRecord(state, stored, broker)
+        const where = findMissingRecord(state, stored, broker)
         if (where !== null) return { ...where, elr: stored.elr }
       }
     return null
@@ -45,7 +45,7 @@ export const eligibleReplicasStay = alwaysNext<KraftCluster>({
   says: "While a partition has no ISR, a replica stays eligible until its own broker registers again, or the topic's settings change",
   cites: ["kraft.eligible-replicas", "kraft.elr-on-new-disk"],
   broken(earlier, later) {
-    const change = appended(earlier, later)
+    const change = findMetadataChange(earlier, later)
     if (change === null) return null
     const { was, is } = change
     for (const [partition, { isr, elr, replicas, leaderEpoch }] of Object.entries(is.partitions)) {

@@ -1,7 +1,7 @@
 import type { Property } from "../../src/engine/index.ts"
 import type { KraftCluster, KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import { brokerProperties } from "../kafka/index.ts"
-import { noticesFor } from "../kafka/lost-records.ts"
+import { createNotices } from "../kafka/lost-records.ts"
 import { answeredIsCommitted } from "./answered-is-committed.ts"
 import { brokersWaitForNoLaterMetadata } from "./brokers-wait-for-no-later-metadata.ts"
 import { clusterHealsParts } from "./cluster-heals.ts"
@@ -28,5 +28,5 @@ export const kraftClusterProperties = (config: KraftClusterConfig): readonly Pro
   ...brokerProperties,
   ...quorumProperties(config.kraft.grain),
   ...kraftGoals,
-  ...noticesFor(config),
+  ...createNotices(config),
 ]

@@ -1,7 +1,7 @@
 import { type AlwaysNext, alwaysNext, type Step } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { type Appended, appended } from "./appended.ts"
+import { findMetadataChange, type MetadataChange } from "./appended.ts"
 
 /**
  * A fenced broker, and one that is shutting down, cannot lead. If it joined an ISR, nobody might be left who can. It may remain in
@@ -19,7 +19,7 @@ export const isrMembersAreLive = (isUncleanByDefault: boolean): AlwaysNext<Kraft
       "kafka.isr-eligibility",
     ],
     broken(earlier, later, step) {
-      const change = appended(earlier, later)
+      const change = findMetadataChange(earlier, later)
       if (change === null) return null
       const { was, is } = change
       const isActive = (broker: number) => is.brokers[broker]?.isFenced === false && !is.brokers[broker].isStopping
@@ -42,7 +42,7 @@ export const isrMembersAreLive = (isUncleanByDefault: boolean): AlwaysNext<Kraft
  */
 function isUncleanCancellation(
   { action }: Step,
-  { was, is }: Appended,
+  { was, is }: MetadataChange,
   partition: string,
   isUncleanByDefault: boolean,
 ): boolean {

@@ -2,7 +2,7 @@ import { always } from "../../src/engine/index.ts"
 import { topicOf } from "../../src/model/broker/index.ts"
 import { maximalIsr } from "../../src/model/broker/replica/leader-input.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { copyOf, storedPartitions } from "../kafka/stored-partitions.ts"
+import { replicaOf, storedPartitions } from "../kafka/stored-partitions.ts"
 
 /**
  * A replica that can be elected must have all committed records. A leader whose ISR is smaller than min.insync.replicas commits
@@ -22,7 +22,7 @@ export const leadersWaitForEligibleReplicas = always<KraftCluster>({
     for (const stored of storedPartitions(state)) {
       const { partition, leader, leaderEpoch, isr, elr = [] } = stored
       if (leader === null || state.brokers[leader]?.status !== "up") continue
-      const replica = copyOf(state, stored, leader)
+      const replica = replicaOf(state, stored, leader)
       if (!replica?.leadership || replica.leaderEpoch !== leaderEpoch) continue
       const minInsyncReplicas = state.brokers[leader].minInsyncReplicas[topicOf(partition)] ?? 1
       if (replica.leadership.isr.length < Math.min(minInsyncReplicas, replica.replicas.length)) continue

@@ -1,18 +1,23 @@
 import { expect, test } from "vitest"
 import { exhaustive } from "../../src/engine/index.ts"
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
-import type { Config } from "../mutants/mutant.ts"
-import { correctedKraft, orders } from "../mutants/small-clusters.ts"
+import type { MutantConfig } from "../mutants/mutant.ts"
+import { fixedKraftRules, orders } from "../mutants/small-clusters.ts"
 import { systems } from "../systems.ts"
 
 const kraft = systems.find(({ name }) => name === "kraft")
 
 /** The first violated property of a small cluster with these budgets, or `holds`. */
-function verdictOf(topics: Config, budgets: Config, { kafka = {}, ...more }: Config = {}, only?: string): string {
+function verdictOf(
+  topics: MutantConfig,
+  budgets: MutantConfig,
+  { kafka = {}, ...more }: MutantConfig = {},
+  only?: string,
+): string {
   if (kraft === undefined) throw new Error("no model kraft")
   const config = kraft.config.parse({
-    kraft: correctedKraft,
-    kafka: { brokers: 2, acks: ["all"], consumer: "idle", topics, ...(kafka as Config) },
+    kraft: fixedKraftRules,
+    kafka: { brokers: 2, acks: ["all"], consumer: "idle", topics, ...(kafka as MutantConfig) },
     start: "settled",
     inFlight: "kept",
     prompt: ["clients", "control", "fetches", "checkpoints"],
@@ -65,14 +70,14 @@ test("a partition has fewer replicas than min.insync.replicas after one is remov
 
 test("min.insync.replicas falls while a record waits for a larger ISR", () => {
   const budgets = { records: 1, brokersRemoved: 1, configsAltered: 1 }
-  const verdictWith = (kafka: Config) => verdictOf(orders(2, 2), budgets, { kafka: { acks: ["1"], ...kafka } })
+  const verdictWith = (kafka: MutantConfig) => verdictOf(orders(2, 2), budgets, { kafka: { acks: ["1"], ...kafka } })
   // Kafka has the bug `hidden-records` here.
   expect([verdictWith({}), verdictWith({ lowerMinIsr: "atOnce" })]).toEqual(["replicas-catch-up", "holds"])
 })
 
 test("a request for the same replicas as an earlier one waits for its commit", () => {
   const more = {
-    kraft: { ...correctedKraft, grain: "raft", controllers: 2 },
+    kraft: { ...fixedKraftRules, grain: "raft", controllers: 2 },
     kafka: { clients: 0 },
     prompt: ["control", "elections", "fetches", "checkpoints"],
   }

@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../src/engine/index.ts"
 import { isBeingReassigned, topicOf } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { appended } from "./appended.ts"
+import { findMetadataChange } from "./appended.ts"
 
 /** Replicas that are to be removed still protect the records. They may go once others do so in their place. */
 export const reassignmentsKeepTheIsr = alwaysNext<KraftCluster>({
@@ -9,7 +9,7 @@ export const reassignmentsKeepTheIsr = alwaysNext<KraftCluster>({
   says: "When a reassignment ends, all replicas are in sync, or at least as many as before, not counting the replicas that it added",
   cites: ["kraft.reassignment"],
   broken(earlier, later) {
-    const change = appended(earlier, later)
+    const change = findMetadataChange(earlier, later)
     if (change === null) return null
     const { was, is } = change
     for (const [partition, after] of Object.entries(is.partitions)) {

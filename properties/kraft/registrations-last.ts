@@ -1,7 +1,7 @@
 import { alwaysNext } from "../../src/engine/index.ts"
 import { startsSecondProcess } from "../../src/model/broker/index.ts"
 import type { KraftCluster } from "../../src/model/kraft/index.ts"
-import { appended } from "./appended.ts"
+import { findMetadataChange } from "./appended.ts"
 
 /** Requests of a broker carry its epoch. If that changed while it runs, the controller would reject those on their way. */
 export const registrationsLast = alwaysNext<KraftCluster>({
@@ -15,7 +15,7 @@ export const registrationsLast = alwaysNext<KraftCluster>({
     const brokers = state.brokers
     const later = next.brokers
     // A new controller can lack the record that unfenced a broker. In 4.0 it gives that broker a session without a heartbeat.
-    const heard = appended(state, next) === null ? [] : next.controller.sessions
+    const heard = findMetadataChange(state, next) === null ? [] : next.controller.sessions
     for (const id of Object.keys(was).map(Number)) {
       const before = was[id]
       const after = is[id]

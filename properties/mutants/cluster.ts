@@ -1,48 +1,48 @@
-import type { WrongModel } from "./mutant.ts"
-import { moved, orders, small, toBeGivenBack } from "./small-clusters.ts"
+import type { PropertyMutant } from "./mutant.ts"
+import { orders, reassignableCluster, smallConfig, withNonPreferredLeader } from "./small-clusters.ts"
 
 /** Mutants for the properties about controllers, brokers and topics. */
-export const clusterWrongModels: readonly WrongModel[] = [
+export const clusterMutants: readonly PropertyMutant[] = [
   {
     property: "nothing-changes-without-zookeeper",
     system: "cluster",
     wrong: "two of four ZooKeeper servers commit a write",
-    config: small(2, 1, { serverCrashes: 2, topicsDeleted: 1 }, { zookeeper: { servers: 4 } }),
+    config: smallConfig(2, 1, { serverCrashes: 2, topicsDeleted: 1 }, { zookeeper: { servers: 4 } }),
     set: { "zookeeper.writeQuorum": "half" },
   },
   {
     property: "one-controller-acts",
     system: "cluster",
     wrong: "controllers write without checking that no other one has been elected (before KAFKA-6082)",
-    config: small(2, 1, { controllerMoves: 1, preferredElections: 1 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { controllerMoves: 1, preferredElections: 1 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.controllerWriteFencing": "off" },
   },
   {
     property: "one-leader-per-epoch",
     system: "cluster",
     wrong: "an election does not raise the leader epoch",
-    config: small(2, 1, { preferredElections: 1 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { preferredElections: 1 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.electionEpoch": "kept" },
   },
   {
     property: "epochs-never-fall",
     system: "cluster",
     wrong: "an election does not raise the leader epoch",
-    config: small(2, 1, { preferredElections: 1 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { preferredElections: 1 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.electionEpoch": "kept" },
   },
   {
     property: "isr-within-replicas",
     system: "cluster",
     wrong: "a dead leader that nobody can replace leaves the ISR and stays the leader",
-    config: small(2, 1, { brokerCrashes: 2 }),
+    config: smallConfig(2, 1, { brokerCrashes: 2 }),
     set: { "kafka.offlineLeader": "kept" },
   },
   {
     property: "isr-within-replicas",
     system: "cluster",
     wrong: "two replicas of a partition can be on the same broker",
-    config: small(2, 1, {}),
+    config: smallConfig(2, 1, {}),
     set: { "kafka.replicaAssignment": "withRepetition" },
   },
   {
@@ -50,14 +50,14 @@ export const clusterWrongModels: readonly WrongModel[] = [
     system: "cluster",
     wrong:
       "a controller that resigns keeps its reassignments, and starts them again when it is next elected (before KAFKA-5310)",
-    config: small(1, 1, { reassignments: 2, controllerMoves: 1, brokerCrashes: 1 }, moved),
+    config: smallConfig(1, 1, { reassignments: 2, controllerMoves: 1, brokerCrashes: 1 }, reassignableCluster),
     set: { "kafka.resignation": "keepsReassignments" },
   },
   {
     property: "stopping-brokers-stay-out-of-isrs",
     system: "cluster",
     wrong: "a controller accepts an ISR with a broker that is shutting down (before KAFKA-14140)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { controlledShutdowns: 1 },
@@ -69,28 +69,28 @@ export const clusterWrongModels: readonly WrongModel[] = [
     property: "one-registration-per-broker",
     system: "cluster",
     wrong: "a second broker takes over a registered id",
-    config: small(2, 1, { secondBrokers: 1 }),
+    config: smallConfig(2, 1, { secondBrokers: 1 }),
     set: { "kafka.brokerRegistration": "overwrite" },
   },
   {
     property: "requests-reach-the-life-they-are-meant-for",
     system: "cluster",
     wrong: "brokers do not check the broker epoch in control requests (before KIP-380)",
-    config: small(2, 1, { brokerCrashes: 1, preferredElections: 1 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { brokerCrashes: 1, preferredElections: 1 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.brokerEpochInControlRequests": "off" },
   },
   {
     property: "deleted-topics-stay-deleted",
     system: "cluster",
     wrong: "brokers keep the logs of deleted topics, and topics have no id",
-    config: small(2, 1, { records: 1, topicsDeleted: 1, topicsCreated: 1 }),
+    config: smallConfig(2, 1, { records: 1, topicsDeleted: 1, topicsCreated: 1 }),
     set: { "kafka.stopReplica": "keepsLog", "kafka.topicIds": "off" },
   },
   {
     property: "deleted-topics-stay-deleted",
     system: "cluster",
     wrong: "a deletion does not wait for dead brokers, and topics have no id",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { records: 1, brokerCrashes: 1, topicsDeleted: 1, topicsCreated: 1 },
@@ -105,21 +105,21 @@ export const clusterWrongModels: readonly WrongModel[] = [
     property: "bootstrap-answers-agree",
     system: "cluster",
     wrong: "a broker that starts gets no metadata",
-    config: small(2, 1, { brokerCrashes: 1 }),
+    config: smallConfig(2, 1, { brokerCrashes: 1 }),
     set: { "kafka.startupMetadata": "none" },
   },
   {
     property: "cluster-heals",
     system: "cluster",
     wrong: "the controller does not notice a broker that has restarted between two reads (KAFKA-7235)",
-    config: small(2, 1, { brokerCrashes: 1 }, { kafka: { brokers: 3, clients: 0, topics: orders(2, 1) } }),
+    config: smallConfig(2, 1, { brokerCrashes: 1 }, { kafka: { brokers: 3, clients: 0, topics: orders(2, 1) } }),
     set: { "kafka.bounceDetection": "off" },
   },
   {
     property: "leaders-know-their-isr",
     system: "cluster",
     wrong: "a controller that has lost its connection does not recognize its own write, and the leader waits forever",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { cuts: 1, slowFollowers: 1, records: 1 },

@@ -1,27 +1,27 @@
 import { promptInGroups } from "../../src/model/groups/config.ts"
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 const system = "consumer-groups"
 
 /** Only these budgets, and everything prompt except `slow`. */
-const small = (
-  consumers: Config,
-  budgets: Config,
+const smallConfig = (
+  consumers: MutantConfig,
+  budgets: MutantConfig,
   slow: readonly string[],
-  topics: Config = { orders: {} },
-): Config => ({
+  topics: MutantConfig = { orders: {} },
+): MutantConfig => ({
   kafka: { topics },
   consumers,
   prompt: Object.keys(promptInGroups).filter((kind) => !slow.includes(kind)),
   budgets: { records: 0, consumerStarts: 0, consumerCloses: 0, consumerCrashes: 0, ...budgets },
 })
 
-export const consumerGroupWrongModels: readonly WrongModel[] = [
+export const consumerGroupMutants: readonly PropertyMutant[] = [
   {
     property: "one-holder",
     system,
     wrong: "a member gets a partition that another still holds",
-    config: small(
+    config: smallConfig(
       { a: { protocol: "consumer" }, b: { protocol: "consumer", starts: "later" } },
       { consumerStarts: 1 },
       ["heartbeats"],
@@ -32,14 +32,14 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "one-holder-per-epoch",
     system,
     wrong: "a rebalance keeps the generation",
-    config: small({ a: {}, b: { starts: "later" } }, { consumerStarts: 1 }, []),
+    config: smallConfig({ a: {}, b: { starts: "later" } }, { consumerStarts: 1 }, []),
     set: { "group.generation": "kept" },
   },
   {
     property: "members-do-not-overlap",
     system,
     wrong: "a member gets a partition that another has not revoked",
-    config: small(
+    config: smallConfig(
       { a: { protocol: "consumer" }, b: { protocol: "consumer", starts: "later" } },
       { consumerStarts: 1 },
       ["heartbeats"],
@@ -50,7 +50,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "only-holders-commit",
     system,
     wrong: "the coordinator accepts anybody's commit",
-    config: small(
+    config: smallConfig(
       { a: { offsetReset: "earliest" }, b: { offsetReset: "earliest" } },
       { records: 1, consumerPauses: 1 },
       ["heartbeats"],
@@ -62,7 +62,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "only-holders-commit",
     system,
     wrong: "a classic group accepts a commit from an old generation",
-    config: small(
+    config: smallConfig(
       { a: { offsetReset: "earliest" }, b: { offsetReset: "earliest", starts: "later" } },
       { records: 1, consumerStarts: 1, lateRequests: 1 },
       ["requests"],
@@ -74,7 +74,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "clean-handover",
     system,
     wrong: "a consumer gives up its partitions without a commit",
-    config: small(
+    config: smallConfig(
       { a: { offsetReset: "earliest" }, b: { offsetReset: "earliest", starts: "later" } },
       { records: 1, consumerStarts: 1 },
       [],
@@ -86,7 +86,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "starts-at-the-committed-offset",
     system,
     wrong: "a failed request for the committed offset resets the position",
-    config: small(
+    config: smallConfig(
       { a: { offsetReset: "earliest", protocol: "consumer", starts: "later" } },
       { records: 1, consumerStarts: 1, disconnects: 1 },
       ["answers"],
@@ -98,7 +98,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "acknowledged-offsets-survive",
     system,
     wrong: "the coordinator acknowledges an offset before it is replicated",
-    config: small({ a: { offsetReset: "earliest" } }, { records: 1, coordinatorChanges: 1 }, ["log"], {
+    config: smallConfig({ a: { offsetReset: "earliest" } }, { records: 1, coordinatorChanges: 1 }, ["log"], {
       orders: { partitions: 1 },
     }),
     set: { "group.commitAnswer": "atOnce" },
@@ -107,7 +107,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "coordinators-load",
     system,
     wrong: "a static member joins without replacing its predecessor",
-    config: small({ a: { instanceId: "s" } }, { consumerStarts: 1, consumerCloses: 1 }, [], {
+    config: smallConfig({ a: { instanceId: "s" } }, { consumerStarts: 1, consumerCloses: 1 }, [], {
       orders: { partitions: 1 },
     }),
     set: { "group.predecessor": "kept" },
@@ -116,7 +116,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "polls-return-what-is-owned",
     system,
     wrong: "a partition is revoked in the background",
-    config: small(
+    config: smallConfig(
       {
         a: { offsetReset: "earliest", protocol: "consumer", autoCommit: false },
         b: { offsetReset: "earliest", protocol: "consumer", starts: "later" },
@@ -130,7 +130,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "assigned-is-subscribed",
     system,
     wrong: "an unsubscribed topic stays assigned",
-    config: small(
+    config: smallConfig(
       { a: { protocol: "consumer" }, b: { protocol: "consumer", starts: "later" } },
       { consumerStarts: 1, subscriptionChanges: 1 },
       ["polls"],
@@ -142,7 +142,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "members-are-kept",
     system,
     wrong: "a commit needs the exact member epoch",
-    config: small(
+    config: smallConfig(
       {
         a: { offsetReset: "earliest", protocol: "consumer", autoCommit: false },
         b: { offsetReset: "earliest", protocol: "consumer", starts: "later" },
@@ -157,7 +157,7 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "consumers-fail-for-a-reason",
     system,
     wrong: "the group leader throws on a stale ownership claim",
-    config: small(
+    config: smallConfig(
       { a: { assignors: ["cooperative-sticky"] }, b: { assignors: ["cooperative-sticky"], starts: "later" } },
       { consumerStarts: 1, disconnects: 1, partitionsAdded: 1 },
       ["answers"],
@@ -169,14 +169,14 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "no-needless-wait",
     system,
     wrong: "each retry of a join adds a member",
-    config: small({ a: {}, b: { starts: "later" } }, { consumerStarts: 1, disconnects: 1 }, ["heartbeats"]),
+    config: smallConfig({ a: {}, b: { starts: "later" } }, { consumerStarts: 1, disconnects: 1 }, ["heartbeats"]),
     set: { "group.newcomer": "admitted" },
   },
   {
     property: "groups-settle",
     system,
     wrong: "a downgrade never rebalances",
-    config: small(
+    config: smallConfig(
       { a: { protocol: "consumer", instanceId: "s", topics: ["orders"] }, b: { instanceId: "s", starts: "later" } },
       { consumerStarts: 1, consumerCloses: 1 },
       [],
@@ -188,21 +188,21 @@ export const consumerGroupWrongModels: readonly WrongModel[] = [
     property: "groups-skip-nothing",
     system,
     wrong: "a background thread commits what the handler has not finished",
-    config: small({ a: { offsetReset: "earliest" } }, { records: 1, consumerCrashes: 1, consumerStarts: 1 }, []),
+    config: smallConfig({ a: { offsetReset: "earliest" } }, { records: 1, consumerCrashes: 1, consumerStarts: 1 }, []),
     set: { "consumers.a.client": "librdkafka" },
   },
   {
     property: "acknowledged-offsets-survive",
     system,
     wrong: "the offset of a running consumer expires",
-    config: small({ a: {} }, { records: 1, offsetExpiries: 1 }, []),
+    config: smallConfig({ a: {} }, { records: 1, offsetExpiries: 1 }, []),
     set: { "group.offsetExpiry": "sinceCommit" },
   },
   {
     property: "evictions-end",
     system,
     wrong: "every poll takes longer than max.poll.interval.ms",
-    config: small({ a: { offsetReset: "earliest" } }, { records: 1 }, []),
+    config: smallConfig({ a: { offsetReset: "earliest" } }, { records: 1 }, []),
     set: { "consumers.a.handler": "slow" },
   },
 ]

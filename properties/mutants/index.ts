@@ -1,52 +1,52 @@
 import type { Property } from "../../src/engine/index.ts"
-import { clusterWrongModels } from "./cluster.ts"
-import { compactionWrongModels } from "./compaction.ts"
-import { consumerGroupWrongModels } from "./consumer-groups.ts"
-import { exactlyOnceWrongModels } from "./exactly-once.ts"
-import { groupWrongModels } from "./groups.ts"
-import { healingWrongModels } from "./healing.ts"
-import { judged } from "./judged.ts"
-import { kip966WrongModels } from "./kip-966.ts"
-import { kraftWrongModels } from "./kraft.ts"
-import { kraftClusterWrongModels } from "./kraft-cluster.ts"
-import { kraftQuorumWrongModels } from "./kraft-quorum.ts"
-import { lastingFaultModels } from "./lasting-faults.ts"
-import type { WrongModel } from "./mutant.ts"
-import { publishedWrongModels } from "./published.ts"
-import { publishedTxnWrongModels } from "./published-transactions.ts"
-import { recordWrongModels } from "./records.ts"
-import { serverWrongModels } from "./server.ts"
-import { transactionWrongModels } from "./transactions.ts"
-import { zabWrongModels } from "./zab.ts"
-import { zooKeeperWrongModels } from "./zookeeper.ts"
+import { clusterMutants } from "./cluster.ts"
+import { compactionMutants } from "./compaction.ts"
+import { consumerGroupMutants } from "./consumer-groups.ts"
+import { exactlyOnceMutants } from "./exactly-once.ts"
+import { groupMutants } from "./groups.ts"
+import { healingMutants } from "./healing.ts"
+import { createMutantCheck } from "./judged.ts"
+import { kip966Mutants } from "./kip-966.ts"
+import { kraftMutants } from "./kraft.ts"
+import { kraftClusterMutants } from "./kraft-cluster.ts"
+import { kraftQuorumMutants } from "./kraft-quorum.ts"
+import { lastingFaultMutants } from "./lasting-faults.ts"
+import type { PropertyMutant } from "./mutant.ts"
+import { publishedMutants } from "./published.ts"
+import { publishedTxnMutants } from "./published-transactions.ts"
+import { recordMutants } from "./records.ts"
+import { serverMutants } from "./server.ts"
+import { transactionMutants } from "./transactions.ts"
+import { zabMutants } from "./zab.ts"
+import { zooKeeperMutants } from "./zookeeper.ts"
 
-export { judged, type WrongModel }
+export { createMutantCheck, type PropertyMutant }
 
 /** At least one mutant for each property. The property must fail on it. */
-export const wrongModels: readonly WrongModel[] = [
-  ...zooKeeperWrongModels,
-  ...serverWrongModels,
-  ...clusterWrongModels,
-  ...healingWrongModels,
-  ...recordWrongModels,
-  ...lastingFaultModels,
-  ...transactionWrongModels,
-  ...publishedWrongModels,
-  ...zabWrongModels,
-  ...kraftWrongModels,
-  ...kraftClusterWrongModels,
-  ...kraftQuorumWrongModels,
-  ...kip966WrongModels,
-  ...publishedTxnWrongModels,
-  ...groupWrongModels,
-  ...consumerGroupWrongModels,
-  ...exactlyOnceWrongModels,
-  ...compactionWrongModels,
+export const propertyMutants: readonly PropertyMutant[] = [
+  ...zooKeeperMutants,
+  ...serverMutants,
+  ...clusterMutants,
+  ...healingMutants,
+  ...recordMutants,
+  ...lastingFaultMutants,
+  ...transactionMutants,
+  ...publishedMutants,
+  ...zabMutants,
+  ...kraftMutants,
+  ...kraftClusterMutants,
+  ...kraftQuorumMutants,
+  ...kip966Mutants,
+  ...publishedTxnMutants,
+  ...groupMutants,
+  ...consumerGroupMutants,
+  ...exactlyOnceMutants,
+  ...compactionMutants,
 ]
 
 /**
  * A mutant that violates this very property. Models can share a property, and then one mutant serves them all.
  * They can also define different properties under one name, so the name is not enough.
  */
-export const wrongModelOf = ({ name, says }: Pick<Property<object>, "name" | "says">): WrongModel | undefined =>
-  wrongModels.find((one) => one.property === name && judged(one, "wrong").property.says === says)
+export const findMutant = ({ name, says }: Pick<Property<object>, "name" | "says">): PropertyMutant | undefined =>
+  propertyMutants.find((one) => one.property === name && createMutantCheck(one, "wrong").property.says === says)

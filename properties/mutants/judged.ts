@@ -1,10 +1,10 @@
 import { type Model, type Property, withWholes } from "../../src/engine/index.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { systems } from "../systems.ts"
-import type { WrongModel } from "./mutant.ts"
+import type { PropertyMutant } from "./mutant.ts"
 
 /** A model, with the one property to check. */
-export interface Judged {
+export interface MutantCheck {
   readonly system: (typeof systems)[number]
   /** The complete configuration. */
   readonly config: unknown
@@ -13,10 +13,10 @@ export interface Judged {
 }
 
 /** The model in which the property is violated, or the same with the right behaviour. */
-export function judged(
-  { property: name, system: wrongSystem, rightSystem, config, set }: WrongModel,
+export function createMutantCheck(
+  { property: name, system: wrongSystem, rightSystem, config, set }: PropertyMutant,
   side: "wrong" | "right",
-): Judged {
+): MutantCheck {
   const systemName = side === "right" ? (rightSystem ?? wrongSystem) : wrongSystem
   const system = systems.find((each) => each.name === systemName)
   invariant(system, `no system ${systemName}`)
@@ -31,8 +31,8 @@ export function judged(
 }
 
 /** A configuration with a new value at a path like `kafka.truncation`. */
-function withValue(config: WrongModel["config"], [path, value]: [string, unknown]): WrongModel["config"] {
+function withValue(config: PropertyMutant["config"], [path, value]: [string, unknown]): PropertyMutant["config"] {
   const [first = "", ...rest] = path.split(".")
   if (rest.length === 0) return { ...config, [first]: value }
-  return { ...config, [first]: withValue((config[first] ?? {}) as WrongModel["config"], [rest.join("."), value]) }
+  return { ...config, [first]: withValue((config[first] ?? {}) as PropertyMutant["config"], [rest.join("."), value]) }
 }

@@ -1,19 +1,19 @@
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 /** The published specification of KIP-966 within some bounds. Only the faults that the bounds allow happen. */
-const kip966 = (bounds: Config): Pick<WrongModel, "system" | "config"> => ({
+const kip966 = (bounds: MutantConfig): Pick<PropertyMutant, "system" | "config"> => ({
   system: "kraft/published/kip-966",
   config: { brokers: 2, minIsr: 2, initialIsr: 2, ...bounds },
 })
 
 /** A leader that does not wait for members that it wants to remove from the ISR. */
-const withoutOldMembers: Pick<WrongModel, "wrong" | "set"> = {
+const withoutOldMembers: Pick<PropertyMutant, "wrong" | "set"> = {
   wrong: "a leader waits only for the members of the ISR that it has requested",
   set: { pendingIsr: "newOnly" },
 }
 
 /** A mutant for each property of the published specification of KIP-966. */
-export const kip966WrongModels: readonly WrongModel[] = [
+export const kip966Mutants: readonly PropertyMutant[] = [
   {
     ...kip966({ fenceBrokerLimit: 1, leaderShrinkIsrLimit: 1 }),
     ...withoutOldMembers,

@@ -1,10 +1,15 @@
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
-import type { Config, WrongModel } from "./mutant.ts"
-import { correctedKraft, orders, toBeGivenBack } from "./small-clusters.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
+import { fixedKraftRules, orders, withNonPreferredLeader } from "./small-clusters.ts"
 
 /** A cluster with KRaft and one partition, and only these faults and changes. */
-const small = (replicas: number, minInsyncReplicas: number, budgets: Config, more: Config = {}): Config => ({
-  kraft: correctedKraft,
+const smallConfig = (
+  replicas: number,
+  minInsyncReplicas: number,
+  budgets: MutantConfig,
+  more: MutantConfig = {},
+): MutantConfig => ({
+  kraft: fixedKraftRules,
   kafka: { brokers: 2, clients: 1, topics: orders(replicas, minInsyncReplicas) },
   start: "settled",
   inFlight: "kept",
@@ -14,47 +19,52 @@ const small = (replicas: number, minInsyncReplicas: number, budgets: Config, mor
 })
 
 /** Mutants for the properties of a cluster with KRaft. */
-export const kraftClusterWrongModels: readonly WrongModel[] = [
+export const kraftClusterMutants: readonly PropertyMutant[] = [
   {
     property: "answered-is-committed",
     system: "kraft",
     wrong: "the controller responds before a majority has its records",
-    config: small(2, 1, { slowFollowers: 1, controllerFailovers: 1, records: 1 }),
+    config: smallConfig(2, 1, { slowFollowers: 1, controllerFailovers: 1, records: 1 }),
     set: { "kraft.answers": "atOnce" },
   },
   {
     property: "isr-members-are-live",
     system: "kraft",
     wrong: "the controller accepts an ISR with a fenced broker (before KAFKA-13916)",
-    config: small(2, 1, { sessionExpiries: 1, slowFollowers: 1, records: 1 }),
+    config: smallConfig(2, 1, { sessionExpiries: 1, slowFollowers: 1, records: 1 }),
     set: { "kraft.isrEligibility": "unchecked" },
   },
   {
     property: "eligible-replicas-are-complete",
     system: "kraft",
     wrong: "replicas stay eligible when min.insync.replicas changes (KAFKA-16540)",
-    config: small(2, 2, { brokerCrashes: 1, configsAltered: 1, records: 1 }),
+    config: smallConfig(2, 2, { brokerCrashes: 1, configsAltered: 1, records: 1 }),
     set: { "kraft.elrOnMinIsrChange": "kept" },
   },
   {
     property: "eligible-replicas-are-apart",
     system: "kraft",
     wrong: "a replica that a reassignment removes stays eligible",
-    config: small(1, 2, { reassignments: 1 }),
+    config: smallConfig(1, 2, { reassignments: 1 }),
     set: { "kraft.elrAfterReassignment": "unchanged" },
   },
   {
     property: "leaders-wait-for-eligible-replicas",
     system: "kraft",
     wrong: "a leader applies an AlterPartition response before it learns of a larger min.insync.replicas",
-    config: small(2, 1, { slowFollowers: 1, configsAltered: 1, records: 1 }, { prompt: ["clients", "checkpoints"] }),
+    config: smallConfig(
+      2,
+      1,
+      { slowFollowers: 1, configsAltered: 1, records: 1 },
+      { prompt: ["clients", "checkpoints"] },
+    ),
     set: { "kraft.isrAnswers": "atOnce" },
   },
   {
     property: "eligible-replicas-stay",
     system: "kraft",
     wrong: "the report of a new disk clears the eligible replicas (before 4.3)",
-    config: small(
+    config: smallConfig(
       2,
       2,
       { records: 1, controlledShutdowns: 2, lostDisks: 1 },
@@ -66,7 +76,7 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     property: "reassignments-keep-the-isr",
     system: "kraft",
     wrong: "a reassignment to fewer replicas waits for none of them (before KAFKA-15665)",
-    config: small(
+    config: smallConfig(
       3,
       1,
       { slowFollowers: 1, replicasRemoved: 1, records: 1 },
@@ -78,26 +88,26 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     property: "brokers-wait-for-no-later-metadata",
     system: "kraft",
     wrong: "a broker must have read all metadata to be unfenced (before KAFKA-13959)",
-    config: small(1, 1, { sessionExpiries: 1 }),
+    config: smallConfig(1, 1, { sessionExpiries: 1 }),
     set: { "kraft.unfencing": "atLogEnd" },
   },
   {
     property: "cluster-heals",
     system: "kraft",
     wrong: "a new controller starts no sessions, so it never fences a broker that is already dead (KAFKA-18138)",
-    config: small(2, 1, { controllerFailovers: 1, brokersRemoved: 1 }),
+    config: smallConfig(2, 1, { controllerFailovers: 1, brokersRemoved: 1 }),
     set: { "kraft.failoverSessions": "none" },
   },
   {
     property: "metadata-spreads",
     system: "kraft",
     wrong: "a controller does not stand for election once its log has its removal",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { controllerCrashes: 1, voterChanges: 1 },
       {
-        kraft: { ...correctedKraft, grain: "voters", controllers: 2, spareControllers: 0 },
+        kraft: { ...fixedKraftRules, grain: "voters", controllers: 2, spareControllers: 0 },
         prompt: ["clients", "control", "checkpoints"],
       },
     ),
@@ -107,20 +117,20 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     property: "brokers-register",
     system: "kraft",
     wrong: "the controller's index keeps the eligible replicas that a change of min.insync.replicas has cleared",
-    config: small(2, 2, { brokerCrashes: 1, configsAltered: 1, topicsDeleted: 1 }),
+    config: smallConfig(2, 2, { brokerCrashes: 1, configsAltered: 1, topicsDeleted: 1 }),
     set: { "kraft.elrIndex": "stale" },
   },
   {
     property: "brokers-register",
     system: "kraft",
     wrong: "the controller tries to elect a last known leader that is no longer a replica",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { brokerCrashes: 1, reassignments: 2 },
       {
         // The reassignment must stay open after the election, so that it can be cancelled.
-        kraft: { ...correctedKraft, endAtElection: "missed" },
+        kraft: { ...fixedKraftRules, endAtElection: "missed" },
         kafka: { brokers: 2, clients: 0, topics: orders(1, 1), uncleanElection: "on" },
       },
     ),
@@ -130,14 +140,14 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     property: "reassignments-complete",
     system: "kraft",
     wrong: "a second reassignment keeps the replicas that the first one was adding",
-    config: small(1, 1, { reassignments: 2 }),
+    config: smallConfig(1, 1, { reassignments: 2 }),
     set: { "kraft.secondReassignment": "keepsAdding" },
   },
   {
     property: "reassignments-wait-only-for-new-replicas",
     system: "kraft",
     wrong: "a reassignment waits until all target replicas are in sync (KAFKA-19975)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { reassignments: 1, brokersRemoved: 1 },
@@ -149,21 +159,21 @@ export const kraftClusterWrongModels: readonly WrongModel[] = [
     property: "registrations-last",
     system: "kraft",
     wrong: "a running broker that registers again gets a new broker epoch (before KAFKA-16952)",
-    config: small(1, 1, { registrationsRepeated: 1 }),
+    config: smallConfig(1, 1, { registrationsRepeated: 1 }),
     set: { "kraft.registeredAgain": "newEpoch" },
   },
   {
     property: "acknowledged-records-survive",
     system: "kraft",
     wrong: "a leader forgets its pending ISR when it learns of the previous change",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { slowFollowers: 1, records: 2, preferredElections: 1 },
       {
         start: "restarted",
         prompt: ["clients", "checkpoints"],
-        kafka: { ...toBeGivenBack(2, 1).kafka, brokers: 2, consumer: "idle", acks: ["all"] },
+        kafka: { ...withNonPreferredLeader(2, 1).kafka, brokers: 2, consumer: "idle", acks: ["all"] },
       },
     ),
     set: { "kraft.knownChange": "dropsPending" },

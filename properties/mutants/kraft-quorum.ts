@@ -1,10 +1,10 @@
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
-import type { Config, WrongModel } from "./mutant.ts"
-import { correctedKraft, orders } from "./small-clusters.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
+import { fixedKraftRules, orders } from "./small-clusters.ts"
 
 /** Several controllers, one broker whose messages arrive at once, and only these faults and changes. */
-const quorum = (kraft: Config, budgets: Config): Config => ({
-  kraft: { ...correctedKraft, grain: "voters", spareControllers: 0, ...kraft },
+const quorum = (kraft: MutantConfig, budgets: MutantConfig): MutantConfig => ({
+  kraft: { ...fixedKraftRules, grain: "voters", spareControllers: 0, ...kraft },
   kafka: { brokers: 1, clients: 1, consumer: "idle", topics: orders(1, 1) },
   start: "settled",
   inFlight: "kept",
@@ -13,7 +13,7 @@ const quorum = (kraft: Config, budgets: Config): Config => ({
 })
 
 /** Mutants for the properties of a KRaft quorum with several voters. */
-export const kraftQuorumWrongModels: readonly WrongModel[] = [
+export const kraftQuorumMutants: readonly PropertyMutant[] = [
   {
     property: "controllers-agree-on-leaders",
     system: "kraft",

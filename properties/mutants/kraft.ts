@@ -1,19 +1,19 @@
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 /** The published specification of KRaft within some bounds. */
-const kraft = (bounds: Config): Pick<WrongModel, "system" | "config"> => ({
+const kraft = (bounds: MutantConfig): Pick<PropertyMutant, "system" | "config"> => ({
   system: "kraft/published/quorum",
   config: { servers: 2, values: 1, maxElections: 1, maxRestarts: 0, ...bounds },
 })
 
 /** With two servers, each of them can lead alone. */
-const withHalf: Pick<WrongModel, "wrong" | "set"> = {
+const withHalf: Pick<PropertyMutant, "wrong" | "set"> = {
   wrong: "half of the servers are a quorum",
   set: { quorum: "half" },
 }
 
 /** A mutant for each property of the published specification of KRaft. */
-export const kraftWrongModels: readonly WrongModel[] = [
+export const kraftMutants: readonly PropertyMutant[] = [
   {
     ...kraft({ servers: 3, maxElections: 2 }),
     property: "LeaderHasAllAckedValues",

@@ -1,9 +1,9 @@
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
-import type { Config, WrongModel } from "./mutant.ts"
-import { orders, small } from "./small-clusters.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
+import { orders, smallConfig } from "./small-clusters.ts"
 
 /** One broker fails for good. What works depends on the settings of the topic, and these are legal. */
-const oneIsGone: Config = small(
+const oneIsGone: MutantConfig = smallConfig(
   2,
   1,
   { brokersRemoved: 1 },
@@ -11,7 +11,7 @@ const oneIsGone: Config = small(
 )
 
 /** Configurations that do not survive a fault which lasts. */
-export const lastingFaultModels: readonly WrongModel[] = [
+export const lastingFaultMutants: readonly PropertyMutant[] = [
   {
     property: "partitions-are-led",
     system: "cluster",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { exhaustive } from "../../src/engine/index.ts"
-import { judged, type WrongModel, wrongModels } from "./index.ts"
+import { createMutantCheck, type PropertyMutant, propertyMutants } from "./index.ts"
 
 /** As in the scenario `smallest`. */
 const prompt = ["clients", "zookeeper", "control", "checkpoints"]
@@ -16,10 +16,10 @@ const missed = [
   "leaders-know-min-insync-replicas",
 ]
 
-const ofCluster = wrongModels.filter(({ system }) => system === "cluster")
+const ofCluster = propertyMutants.filter(({ system }) => system === "cluster")
 
-function verdictOf(one: WrongModel, side: "wrong" | "right", late: number): string {
-  const { model, property } = judged({ ...one, config: { ...one.config, prompt, late } }, side)
+function verdictOf(one: PropertyMutant, side: "wrong" | "right", late: number): string {
+  const { model, property } = createMutantCheck({ ...one, config: { ...one.config, prompt, late } }, side)
   return exhaustive(model, [property]).verdict
 }
 

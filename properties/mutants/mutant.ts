@@ -1,5 +1,5 @@
 /** A property, wrong behaviour that violates it, and the smallest scenario that shows it. */
-export interface WrongModel {
+export interface PropertyMutant {
   readonly property: string
   /** The system with the wrong behaviour. */
   readonly system: string
@@ -8,11 +8,11 @@ export interface WrongModel {
   /** The wrong behaviour, in one sentence. */
   readonly wrong: string
   /** The configuration in which the property holds. */
-  readonly config: Config
+  readonly config: MutantConfig
   /** The values that make the model wrong, by path, as `--set` takes them. */
   readonly set: Readonly<Record<string, string | number>>
   /** Set if random runs hardly ever find the violation. Then an exhaustive search is used. */
   readonly isRare?: true
 }
 
-export type Config = Readonly<Record<string, unknown>>
+export type MutantConfig = Readonly<Record<string, unknown>>

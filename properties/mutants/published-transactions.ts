@@ -1,9 +1,9 @@
-import type { WrongModel } from "./mutant.ts"
+import type { PropertyMutant } from "./mutant.ts"
 
 const system = "kafka/published/transactions"
 
 /** A mutant for each property of the published specification of transactions. */
-export const publishedTxnWrongModels: readonly WrongModel[] = [
+export const publishedTxnMutants: readonly PropertyMutant[] = [
   {
     property: "NoBadStateResponse",
     system,

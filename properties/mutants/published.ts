@@ -1,4 +1,4 @@
-import type { WrongModel } from "./mutant.ts"
+import type { PropertyMutant } from "./mutant.ts"
 
 const both = ["WeakIsr", "StrongIsr"]
 
@@ -6,7 +6,9 @@ const both = ["WeakIsr", "StrongIsr"]
  * The earlier specifications, which break properties that the last one keeps. Each has the smallest bounds in which it
  * does.
  */
-const earlier: readonly (Pick<WrongModel, "system" | "wrong" | "config"> & { readonly breaks: readonly string[] })[] = [
+const earlier: readonly (Pick<PropertyMutant, "system" | "wrong" | "config"> & {
+  readonly breaks: readonly string[]
+})[] = [
   {
     system: "kafka/published/kafka-truncate-to-high-watermark",
     wrong: "followers truncate to their own high watermark",
@@ -35,7 +37,7 @@ const earlier: readonly (Pick<WrongModel, "system" | "wrong" | "config"> & { rea
 ]
 
 /** Mutants for the properties of the published specifications of replication. */
-export const publishedWrongModels: readonly WrongModel[] = [
+export const publishedMutants: readonly PropertyMutant[] = [
   ...earlier.flatMap(({ breaks, ...one }) =>
     breaks.map((property) => ({ ...one, property, rightSystem: "kafka/published/kip-320", set: {} })),
   ),

@@ -1,8 +1,8 @@
-import type { WrongModel } from "./mutant.ts"
-import { orders, small, toBeGivenBack } from "./small-clusters.ts"
+import type { PropertyMutant } from "./mutant.ts"
+import { orders, smallConfig, withNonPreferredLeader } from "./small-clusters.ts"
 
 /** A partition is added to a topic, and a client may write to it before it reads from it. */
-const newPartition = small(
+const newPartition = smallConfig(
   1,
   1,
   { topicsExpanded: 1, records: 1 },
@@ -18,26 +18,26 @@ const newPartition = small(
 )
 
 /** Mutants for the properties about records, producers and consumers. */
-export const recordWrongModels: readonly WrongModel[] = [
+export const recordMutants: readonly PropertyMutant[] = [
   {
     property: "acknowledged-records-survive",
     system: "cluster",
     wrong: "a replica outside the ISR can become the leader",
-    config: small(2, 1, { brokerCrashes: 1, slowFollowers: 1, records: 1 }),
+    config: smallConfig(2, 1, { brokerCrashes: 1, slowFollowers: 1, records: 1 }),
     set: { "kafka.uncleanElection": "on" },
   },
   {
     property: "in-sync-replicas-hold-acknowledged-records",
     system: "cluster",
     wrong: "followers truncate to their own high watermark (before KIP-101)",
-    config: small(3, 2, { records: 1, preferredElections: 1 }, toBeGivenBack(3, 2)),
+    config: smallConfig(3, 2, { records: 1, preferredElections: 1 }, withNonPreferredLeader(3, 2)),
     set: { "kafka.truncation": "highWatermark" },
   },
   {
     property: "acknowledgements-need-min-insync-replicas",
     system: "cluster",
     wrong: "acks=all does not require min.insync.replicas",
-    config: small(
+    config: smallConfig(
       2,
       2,
       { brokerCrashes: 1, records: 1 },
@@ -49,14 +49,14 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "replicas-agree",
     system: "cluster",
     wrong: "followers do not truncate",
-    config: small(2, 1, { preferredElections: 1, records: 3 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { preferredElections: 1, records: 3 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.truncation": "none" },
   },
   {
     property: "high-watermark-never-falls",
     system: "cluster",
     wrong: "a follower can join the ISR however far it is behind, and the leader then lowers its high watermark",
-    config: small(2, 1, { slowFollowers: 1, records: 1 }),
+    config: smallConfig(2, 1, { slowFollowers: 1, records: 1 }),
     set: { "kafka.isrExpansion": "anyFetch", "kafka.highWatermark": "minimum" },
   },
   {
@@ -64,7 +64,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     system: "cluster",
     wrong:
       "a follower whose offset was out of range starts again at the beginning of the leader's log, though that log has only grown (before KAFKA-2143)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { records: 5, brokerCrashes: 1, slowFollowers: 1 },
@@ -87,7 +87,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "consumers-read-what-stays",
     system: "cluster",
     wrong: "consumers read to the end of the leader's log",
-    config: small(2, 1, { preferredElections: 1, records: 1 }, toBeGivenBack(2, 1)),
+    config: smallConfig(2, 1, { preferredElections: 1, records: 1 }, withNonPreferredLeader(2, 1)),
     set: { "kafka.consumerReads": "logEnd" },
   },
   {
@@ -95,7 +95,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     system: "cluster",
     wrong:
       "consumers keep reading after a leader change without checking whether their last record still exists (before KIP-320)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { records: 3, brokerCrashes: 1, slowFollowers: 1 },
@@ -117,11 +117,11 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "latest-offsets-never-fall",
     system: "cluster",
     wrong: "a new leader returns its high watermark as the latest offset, however far it is behind (before KIP-207)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { preferredElections: 1, records: 1, offsetLookups: 3 },
-      { ...toBeGivenBack(2, 1), prompt: ["clients", "zookeeper", "control", "checkpoints"] },
+      { ...withNonPreferredLeader(2, 1), prompt: ["clients", "zookeeper", "control", "checkpoints"] },
     ),
     set: { "kafka.latestOffset": "anyTime" },
   },
@@ -129,7 +129,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "idempotent-records-appear-once",
     system: "cluster",
     wrong: "a leader treats a duplicate batch as a sequence gap, so the producer renumbers the batch",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { records: 1, cuts: 1 },
@@ -141,7 +141,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "records-keep-their-order",
     system: "cluster",
     wrong: "a producer without idempotence has two requests in flight for one partition, and retries them",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { records: 2, brokerCrashes: 1 },
@@ -163,7 +163,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "sequences-have-no-gaps",
     system: "cluster",
     wrong: "a leader that has lost a batch accepts the next one",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { records: 3, brokerCrashes: 1, lostTails: 1 },
@@ -179,7 +179,7 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "leaders-know-min-insync-replicas",
     system: "cluster",
     wrong: "a broker misses a configuration change while it creates a log (KAFKA-8813)",
-    config: small(
+    config: smallConfig(
       2,
       1,
       { topicsCreated: 1, configsAltered: 1, slowLogCreations: 1 },
@@ -199,14 +199,14 @@ export const recordWrongModels: readonly WrongModel[] = [
     property: "orderly-stops-hand-over",
     system: "cluster",
     wrong: "a broker shuts down without asking the controller",
-    config: small(2, 1, { controlledShutdowns: 1 }),
+    config: smallConfig(2, 1, { controlledShutdowns: 1 }),
     set: { "kafka.shutdownRequest": "skipped" },
   },
   {
     property: "clients-do-not-fail",
     system: "cluster",
     wrong: "a producer fails a send because the leader has forgotten the producer (aiokafka, issue 510)",
-    config: small(
+    config: smallConfig(
       1,
       1,
       { records: 2, retentions: 1 },

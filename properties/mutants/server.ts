@@ -1,10 +1,10 @@
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 /**
  * An ensemble with `grain: server`, without clients and with only these faults. All other choices are set to the
  * coarsest level of detail, and the bugs that every release has are corrected.
  */
-const server = (budgets: Config, behaviour: Config = {}, more: Config = {}): Config => ({
+const server = (budgets: MutantConfig, behaviour: MutantConfig = {}, more: MutantConfig = {}): MutantConfig => ({
   clients: 0,
   zookeeper: {
     grain: "server",
@@ -22,11 +22,11 @@ const server = (budgets: Config, behaviour: Config = {}, more: Config = {}): Con
 })
 
 /** The same with an oracle that elects the leader and agrees on the epoch. */
-const elected = (budgets: Config, behaviour: Config = {}, more: Config = {}): Config =>
+const elected = (budgets: MutantConfig, behaviour: MutantConfig = {}, more: MutantConfig = {}): MutantConfig =>
   server(budgets, { election: "oracleWithEpoch", ...behaviour }, more)
 
 /** Mutants for properties that only an ensemble with `grain: server` can break. */
-export const serverWrongModels: readonly WrongModel[] = [
+export const serverMutants: readonly PropertyMutant[] = [
   {
     property: "leaders-are-voted-for",
     system: "zookeeper",

@@ -1,6 +1,6 @@
 import { exhaustive } from "../../src/engine/index.ts"
-import { judged } from "./judged.ts"
-import type { WrongModel } from "./mutant.ts"
+import { createMutantCheck } from "./judged.ts"
+import type { PropertyMutant } from "./mutant.ts"
 
 /** The length of the shortest trace that violates a property, and how it was found. */
 interface ShortestKnown {
@@ -12,7 +12,7 @@ interface ShortestKnown {
 const statesMax = 1_500_000
 
 /** Lengths for models that are too large to search. */
-const recorded: readonly (ShortestKnown & Pick<WrongModel, "property" | "wrong">)[] = [
+const recorded: readonly (ShortestKnown & Pick<PropertyMutant, "property" | "wrong">)[] = [
   // With three servers a search of 276,719 states finds nothing shorter. With five servers 1,500,000 states contain no
   // violation within 10 steps.
   {
@@ -42,11 +42,11 @@ const recorded: readonly (ShortestKnown & Pick<WrongModel, "property" | "wrong">
  * The length of the shortest trace of a mutant. It is found by a search, or taken from the list above if the model
  * is too large.
  */
-export function shortestKnown(wrongModel: WrongModel): ShortestKnown {
-  const known = recorded.find(({ property, wrong }) => property === wrongModel.property && wrong === wrongModel.wrong)
+export function findShortestLength(mutant: PropertyMutant): ShortestKnown {
+  const known = recorded.find(({ property, wrong }) => property === mutant.property && wrong === mutant.wrong)
   if (known !== undefined) return known
-  const { model, property } = judged(wrongModel, "wrong")
+  const { model, property } = createMutantCheck(mutant, "wrong")
   const { violation } = exhaustive(model, [property], { maxStates: statesMax })
-  if (violation === undefined) throw new Error(`${statesMax} states do not violate ${wrongModel.property}`)
+  if (violation === undefined) throw new Error(`${statesMax} states do not violate ${mutant.property}`)
   return { steps: violation.length, by: "exhaustive search" }
 }

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from "vitest"
 import { explore } from "../../src/engine/index.ts"
-import { judged, type WrongModel, wrongModels } from "./index.ts"
-import { shortestKnown } from "./shortest-known.ts"
+import { createMutantCheck, type PropertyMutant, propertyMutants } from "./index.ts"
+import { findShortestLength } from "./shortest-known.ts"
 
 /** The seeds to try. `SEEDS=20 npm run test:slow -- properties` makes the whole table. */
 const seeds = Array.from({ length: Number(process.env.SEEDS ?? 1) }, (_, index) => index + 1)
@@ -9,20 +9,20 @@ const seeds = Array.from({ length: Number(process.env.SEEDS ?? 1) }, (_, index) 
 const rows: string[] = []
 
 /** The lengths of the shrunk traces of a mutant, one for each seed. */
-function shrunkLengths(wrongModel: WrongModel): readonly number[] {
-  const { model, property } = judged(wrongModel, "wrong")
+function shrunkLengths(mutant: PropertyMutant): readonly number[] {
+  const { model, property } = createMutantCheck(mutant, "wrong")
   const options = { runs: 20_000, depth: 80, healEvery: 1 }
   return seeds.map((seed) => explore(model, [property], { ...options, seed }).violation?.length ?? Number.NaN)
 }
 
 /** `npm run test:engines` finds the rare ones by a search. */
-const usual = wrongModels.filter(({ isRare }) => !isRare)
+const usual = propertyMutants.filter(({ isRare }) => !isRare)
 
-test.each(usual)("$property, where $wrong, shrinks to the shortest trace", (wrongModel) => {
-  const lengths = shrunkLengths(wrongModel)
-  const { steps, by } = shortestKnown(wrongModel)
+test.each(usual)("$property, where $wrong, shrinks to the shortest trace", (mutant) => {
+  const lengths = shrunkLengths(mutant)
+  const { steps, by } = findShortestLength(mutant)
   const exact = lengths.filter((length) => length === steps).length
-  rows.push(`${wrongModel.property} | ${steps} (${by}) | ${exact} of ${seeds.length} | ${Math.max(...lengths)}`)
+  rows.push(`${mutant.property} | ${steps} (${by}) | ${exact} of ${seeds.length} | ${Math.max(...lengths)}`)
   expect(Math.min(...lengths)).toBeGreaterThanOrEqual(steps)
   expect(Math.max(...lengths)).toBeLessThanOrEqual(steps + 2)
   expect(exact).toBeGreaterThanOrEqual(0.9 * seeds.length)

@@ -1,5 +1,5 @@
 import { noBudgets } from "../../src/model/zk-mode/index.ts"
-import type { Config } from "./mutant.ts"
+import type { MutantConfig } from "./mutant.ts"
 
 /**
  * One partition that broker 2 leads. Broker 1 becomes the controller, so that leader and controller can fail
@@ -10,7 +10,7 @@ export const orders = (replicationFactor: number, minInsyncReplicas: number) => 
 })
 
 /** One partition that broker 2 leads although broker 1 is the preferred leader, because broker 1 was restarted last. */
-export const toBeGivenBack = (replicationFactor: number, minInsyncReplicas: number) => ({
+export const withNonPreferredLeader = (replicationFactor: number, minInsyncReplicas: number) => ({
   start: "restarted",
   kafka: {
     brokers: 3,
@@ -23,14 +23,19 @@ export const toBeGivenBack = (replicationFactor: number, minInsyncReplicas: numb
  * One partition on one of two brokers. A new replica takes several steps to catch up, and the controller learns of
  * everything at once.
  */
-export const moved = {
+export const reassignableCluster = {
   start: "restarted",
   prompt: ["clients", "zookeeper", "control", "checkpoints"],
   kafka: { brokers: 2, clients: 0, topics: orders(1, 1) },
 }
 
 /** A cluster of three brokers with one partition, and only these faults and changes. */
-export const small = (replicas: number, minInsyncReplicas: number, budgets: Config, more: Config = {}): Config => ({
+export const smallConfig = (
+  replicas: number,
+  minInsyncReplicas: number,
+  budgets: MutantConfig,
+  more: MutantConfig = {},
+): MutantConfig => ({
   zookeeper: { servers: 1 },
   kafka: { brokers: 3, clients: 1, topics: orders(replicas, minInsyncReplicas) },
   start: "settled",
@@ -41,7 +46,7 @@ export const small = (replicas: number, minInsyncReplicas: number, budgets: Conf
 })
 
 /** The rules of KRaft without the bugs of current releases, so that a mutant has only its own. */
-export const correctedKraft = {
+export const fixedKraftRules = {
   elrAfterReassignment: "onlyReplicas",
   elrIndex: "updated",
   removedLastLeader: "skipped",

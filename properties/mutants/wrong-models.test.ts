@@ -3,7 +3,7 @@ import { exhaustive, explore } from "../../src/engine/index.ts"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
 import { isThorough } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
-import { judged, wrongModelOf, wrongModels } from "./index.ts"
+import { createMutantCheck, findMutant, propertyMutants } from "./index.ts"
 
 /** Enough runs to find each violation with this seed. Traces are shrunk in the slow suite. */
 const find = { runs: 20_000, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, healEvery: 1 }
@@ -20,26 +20,26 @@ const quick = [
   "roles-change-as-allowed",
   "MetadataLogMatchingProperty",
 ]
-const chosen = wrongModels.filter(({ property, isRare }) => quick.includes(property) && !isRare)
+const chosen = propertyMutants.filter(({ property, isRare }) => quick.includes(property) && !isRare)
 
 test("each of the chosen properties has a mutant", () => {
   expect(new Set(chosen.map(({ property }) => property))).toEqual(new Set(quick))
 })
 
 // The slow suite finds and shrinks the violations of all mutants, in `shrinking.slow.ts`.
-describe.skipIf(isThorough).each(chosen)("$property, where $wrong", (wrongModel) => {
+describe.skipIf(isThorough).each(chosen)("$property, where $wrong", (mutant) => {
   test("is broken", () => {
-    const { model, property } = judged(wrongModel, "wrong")
+    const { model, property } = createMutantCheck(mutant, "wrong")
     const { verdict, violation } = explore(model, [property], find)
-    expect([verdict, violation?.property]).toEqual(["violated", wrongModel.property])
+    expect([verdict, violation?.property]).toEqual(["violated", mutant.property])
   })
 })
 
 /** All except LeaderInIsr, which is false from the start in every published model. */
-const withRightModel = (isThorough ? wrongModels : chosen).filter(({ rightSystem }) => rightSystem !== null)
+const withRightModel = (isThorough ? propertyMutants : chosen).filter(({ rightSystem }) => rightSystem !== null)
 
-test.each(withRightModel)("$property holds without the bug that $wrong", (wrongModel) => {
-  const { model, property } = judged(wrongModel, "right")
+test.each(withRightModel)("$property holds without the bug that $wrong", (mutant) => {
+  const { model, property } = createMutantCheck(mutant, "right")
   const { verdict, steps } = explore(model, [property], { ...find, runs: 100 })
   // Some bugs show in the initial state already, so their scenarios need no step: a search checks those.
   expect(steps > 0 ? verdict : exhaustive(model, [property]).verdict).toBe(steps > 0 ? "passed" : "holds")
@@ -59,5 +59,5 @@ test.each(systems)("every property of $name has a mutant", (system) => {
     .flatMap(system.properties)
     .filter(({ kind, name }) => kind !== "sometimes" && !brokenByReports.includes(name))
   const distinct = [...new Map(properties.map((property) => [property.name + property.says, property])).values()]
-  expect(distinct.filter((property) => wrongModelOf(property) === undefined).map(({ name }) => name)).toEqual([])
+  expect(distinct.filter((property) => findMutant(property) === undefined).map(({ name }) => name)).toEqual([])
 })

@@ -1,25 +1,25 @@
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 /** The published specification of Zab within some bounds. Only the faults that the bounds allow happen. */
-const zab = (bounds: Config): Pick<WrongModel, "system" | "config"> => ({
+const zab = (bounds: MutantConfig): Pick<PropertyMutant, "system" | "config"> => ({
   system: "zookeeper/published",
   config: { servers: 3, maxTransactions: 1, maxTimeouts: 0, maxRestarts: 0, ...bounds },
 })
 
 /** A follower that lacks a transaction, and accepts the next one. */
-const withGaps: Pick<WrongModel, "wrong" | "set"> = {
+const withGaps: Pick<PropertyMutant, "wrong" | "set"> = {
   wrong: "PROPOSE goes only to servers that have acknowledged NEWLEADER, and followers accept proposals after a gap",
   set: { proposeTo: "newLeaderAcked", proposeGaps: "accepted" },
 }
 
 /** A follower that does not replace its history by its leader's. */
-const withTail: Pick<WrongModel, "wrong" | "set"> = {
+const withTail: Pick<PropertyMutant, "wrong" | "set"> = {
   wrong: "a follower keeps and delivers transactions that its new leader lacks",
   set: { tail: "delivered" },
 }
 
 /** A mutant for each property of the published specification of Zab. */
-export const zabWrongModels: readonly WrongModel[] = [
+export const zabMutants: readonly PropertyMutant[] = [
   {
     ...zab({}),
     property: "ShouldNotBeTriggered",

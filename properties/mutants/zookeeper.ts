@@ -1,13 +1,13 @@
-import type { Config, WrongModel } from "./mutant.ts"
+import type { MutantConfig, PropertyMutant } from "./mutant.ts"
 
 /** An ensemble with one client, and only these faults and requests. */
-const ensemble = (budgets: Config, more: Config = {}): Config => ({
+const ensemble = (budgets: MutantConfig, more: MutantConfig = {}): MutantConfig => ({
   ...more,
   budgets: { serverCrashes: 0, writes: 0, ...budgets },
 })
 
 /** Mutants for the properties that hold at every level of detail. The property fails with `grain: atomic`. */
-export const zooKeeperWrongModels: readonly WrongModel[] = [
+export const zooKeeperMutants: readonly PropertyMutant[] = [
   {
     property: "no-split-brain-in-zookeeper",
     system: "zookeeper",

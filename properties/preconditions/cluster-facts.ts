@@ -1,15 +1,15 @@
 import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
-import { type Events, eventsOf } from "./events.ts"
-import { type Need, need } from "./need.ts"
+import { type AllowedEvents, readAllowedEvents } from "./events.ts"
+import { definePrecondition, type Precondition } from "./need.ts"
 
 /** The configuration of a cluster, with ZooKeeper or with KRaft. */
-export type KafkaConfig = ClusterConfig | KraftClusterConfig
+export type AnyClusterConfig = ClusterConfig | KraftClusterConfig
 
-type Topic = KafkaConfig["kafka"]["topics"][string]
+type Topic = AnyClusterConfig["kafka"]["topics"][string]
 
 /** What preconditions read of a cluster. */
-export interface Cluster<Config extends KafkaConfig = KafkaConfig> extends Events {
+export interface ClusterFacts<Config extends AnyClusterConfig = AnyClusterConfig> extends AllowedEvents {
   readonly config: Config
   readonly kafka: Config["kafka"]
   /** The topics that exist at the start, or can be created. */
@@ -22,7 +22,7 @@ export interface Cluster<Config extends KafkaConfig = KafkaConfig> extends Event
   isSlow(...kinds: readonly string[]): boolean
 }
 
-const ofVoters = [
+const voterBudgets = [
   "controllerTailLosses",
   "controllerDiskLosses",
   "failedReplays",
@@ -34,17 +34,17 @@ const ofVoters = [
 
 /** The budgets without an effect, at each level of detail. */
 const idleBudgets = {
-  log: ["controllerCrashes", "lateAnswers", "controllerStops", "electionTimeouts", ...ofVoters],
-  raft: ["controllerFailovers", ...ofVoters],
+  log: ["controllerCrashes", "lateAnswers", "controllerStops", "electionTimeouts", ...voterBudgets],
+  raft: ["controllerFailovers", ...voterBudgets],
   voters: ["controllerFailovers"],
   atomic: ["timeouts"],
   zab: [],
   server: [],
 } as const
 
-function clusterOf<Config extends KafkaConfig>(config: Config): Cluster<Config> {
+function readClusterFacts<Config extends AnyClusterConfig>(config: Config): ClusterFacts<Config> {
   const { kafka, start } = config
-  const events = eventsOf(config, [
+  const events = readAllowedEvents(config, [
     ...idleBudgets["kraft" in config ? config.kraft.grain : config.zookeeper.grain],
     ...(config.transactions === undefined ? [] : ["retentions", "recordDeletions"]),
   ])
@@ -67,25 +67,25 @@ function clusterOf<Config extends KafkaConfig>(config: Config): Cluster<Config> 
 }
 
 /** Caches the last result, because dozens of preconditions read the same configuration, one after another. */
-function ofLast(read: (config: KafkaConfig) => Cluster): typeof clusterOf {
-  let last: { readonly config: KafkaConfig; readonly cluster: Cluster } | undefined
-  return <Config extends KafkaConfig>(config: Config) => {
+function memoizeLast(read: (config: AnyClusterConfig) => ClusterFacts): typeof readClusterFacts {
+  let last: { readonly config: AnyClusterConfig; readonly cluster: ClusterFacts } | undefined
+  return <Config extends AnyClusterConfig>(config: Config) => {
     if (last?.config !== config) last = { config, cluster: read(config) }
-    return last.cluster as Cluster<Config>
+    return last.cluster as ClusterFacts<Config>
   }
 }
 
-const withSites = ofLast(clusterOf)
-const withoutSites = ofLast((config) => clusterOf({ ...config, sites: undefined }))
+const withSites = memoizeLast(readClusterFacts)
+const withoutSites = memoizeLast((config) => readClusterFacts({ ...config, sites: undefined }))
 
 /** A precondition of a cluster. */
-export const clusterNeed = <Config extends KafkaConfig = KafkaConfig>(
+export const clusterPrecondition = <Config extends AnyClusterConfig = AnyClusterConfig>(
   says: string,
-  isMet: (cluster: Cluster<Config>) => boolean,
-): Need<Config> => need(says, (config) => isMet(withSites(config)))
+  isMet: (cluster: ClusterFacts<Config>) => boolean,
+): Precondition<Config> => definePrecondition(says, (config) => isMet(withSites(config)))
 
 /** The precondition of a goal. It does not count on sites, whose faults may never hit the right process. */
-export const clusterGoalNeed = <Config extends KafkaConfig = KafkaConfig>(
+export const clusterGoalPrecondition = <Config extends AnyClusterConfig = AnyClusterConfig>(
   says: string,
-  isMet: (cluster: Cluster<Config>) => boolean,
-): Need<Config> => need(says, (config) => isMet(withoutSites(config)))
+  isMet: (cluster: ClusterFacts<Config>) => boolean,
+): Precondition<Config> => definePrecondition(says, (config) => isMet(withoutSites(config)))

@@ -1,7 +1,7 @@
 import type { SitesConfig } from "../../src/model/network/sites.ts"
 
 /** The faults and requests that a configuration allows, by the names of their budgets. */
-export interface Events {
+export interface AllowedEvents {
   /** How often these can happen in one run, together. */
   count(...budgets: readonly string[]): number
   /** Whether one of these can happen. */
@@ -21,7 +21,7 @@ const crashBudgets = { broker: "brokerCrashes", zk: "serverCrashes", controller:
  * Reads the budgets, except the `idle` ones, which have no effect at this level of detail. A site that fails counts as a crash
  * of each of its processes. A site that is cut off counts as `siteCuts`, or as `clientCuts` if it has only clients.
  */
-export function eventsOf({ budgets, sites = {} }: Budgeted, idle: readonly string[]): Events {
+export function readAllowedEvents({ budgets, sites = {} }: Budgeted, idle: readonly string[]): AllowedEvents {
   const ofSites = Object.values(sites).flatMap(({ processes, cuts, failures }): (readonly [string, number])[] => [
     [processes.every((name) => name.startsWith("client")) ? "clientCuts" : "siteCuts", cuts],
     ...Object.entries(crashBudgets).map(

@@ -1,8 +1,8 @@
-import type { Rules } from "../../src/model/transactions/config.ts"
-import type { Events } from "./events.ts"
-import type { Need, Needs } from "./need.ts"
+import type { TransactionRules } from "../../src/model/transactions/config.ts"
+import type { AllowedEvents } from "./events.ts"
+import type { Precondition, Preconditions } from "./need.ts"
 
-type Setup = Events & { readonly rules: Rules }
+type Setup = AllowedEvents & { readonly rules: TransactionRules }
 
 const hasApplication = ({ rules }: Setup): boolean => rules.application !== "none"
 const isExactlyOnce = ({ rules }: Setup): boolean => rules.application === "exactly-once"
@@ -17,48 +17,48 @@ function rebalances({ rules, has }: Setup): boolean {
 }
 
 /** The preconditions of the properties and goals of the consumer group. */
-export function groupNeeds<Config>(
-  needs: (says: string, isMet: (setup: Setup) => boolean) => Need<Config>,
-): Needs<Config> {
-  const anApplication = needs("transactions.application", hasApplication)
+export function groupPreconditions<Config>(
+  requires: (says: string, isMet: (setup: Setup) => boolean) => Precondition<Config>,
+): Preconditions<Config> {
+  const anApplication = requires("transactions.application", hasApplication)
   return {
     "removed-members-commit-nothing": anApplication,
     "acknowledged-offsets-survive": anApplication,
     "groups-go-on": anApplication,
-    "groups-skip-nothing": needs(
+    "groups-skip-nothing": requires(
       "an application that rewinds after an abort",
       (setup) => hasApplication(setup) && !readsOn(setup),
     ),
-    "every-input-is-processed": needs(
+    "every-input-is-processed": requires(
       "an application that starts at the earliest offset, and rewinds after an abort",
       (setup) => processes(setup) && !readsOn(setup),
     ),
-    "processed-once": needs(
+    "processed-once": requires(
       "transactions.application=exactly-once, and read_committed",
       (setup) => isExactlyOnce(setup) && setup.rules.isolationLevel === "read_committed",
     ),
-    "an-offset-is-committed": needs("an application that starts at the earliest offset", processes),
-    "an-abort-skips-an-input": needs(
+    "an-offset-is-committed": requires("an application that starts at the earliest offset", processes),
+    "an-abort-skips-an-input": requires(
       "two inputs, transactions.afterAbort=readsOn, and budgets.applicationAborts",
       (setup) => processes(setup) && readsOn(setup) && setup.rules.inputs > 1 && setup.has("applicationAborts"),
     ),
-    "two-members-read": needs(
+    "two-members-read": requires(
       "an application with two instances, and budgets.rebalances",
       (setup) => hasApplication(setup) && rebalances(setup),
     ),
-    "an-input-is-processed-again": needs(
+    "an-input-is-processed-again": requires(
       "an application without transactions, two instances, and budgets.rebalances",
       (setup) => commitsPlainly(setup) && rebalances(setup),
     ),
-    "a-committed-offset-falls": needs(
+    "a-committed-offset-falls": requires(
       "an application without transactions, two inputs, and budgets.lateRequests",
       (setup) => commitsPlainly(setup) && setup.rules.inputs > 1 && setup.has("lateRequests"),
     ),
-    "a-failed-offset-commit-takes-effect": needs(
+    "a-failed-offset-commit-takes-effect": requires(
       "an application without transactions, two instances, budgets.rebalances and budgets.lateRequests",
       (setup) => commitsPlainly(setup) && rebalances(setup) && setup.has("lateRequests"),
     ),
-    "a-reset-skips-an-input": needs(
+    "a-reset-skips-an-input": requires(
       "an application with transactions.offsetReset=latest",
       (setup) => hasApplication(setup) && !processes(setup),
     ),

@@ -1,34 +1,37 @@
 import type { KraftClusterConfig } from "../../src/model/kraft/index.ts"
 import type { ClusterConfig } from "../../src/model/zk-mode/index.ts"
 import type { ZooKeeperConfig } from "../../src/model/zookeeper/index.ts"
-import { brokerGoalNeeds, controllerGoalNeeds } from "./kafka-goals.ts"
-import { administrationNeeds, kafkaPropertyNeeds, recoveryNeeds } from "./kafka-properties.ts"
-import { kraftGoalNeeds } from "./kraft-goals.ts"
-import type { Needs } from "./need.ts"
-import { noticeNeeds } from "./notices.ts"
-import { needsOnReplicas } from "./transactions.ts"
-import { zooKeeperGoalNeeds } from "./zookeeper-goals.ts"
-import { zooKeeperPropertyNeeds } from "./zookeeper-properties.ts"
+import { brokerGoalPreconditions, controllerGoalPreconditions } from "./kafka-goals.ts"
+import { administrationPreconditions, kafkaPropertyPreconditions, recoveryPreconditions } from "./kafka-properties.ts"
+import { kraftGoalPreconditions } from "./kraft-goals.ts"
+import type { Preconditions } from "./need.ts"
+import { noticePreconditions } from "./notices.ts"
+import { replicatedPreconditions } from "./transactions.ts"
+import { zooKeeperGoalPreconditions } from "./zookeeper-goals.ts"
+import { zooKeeperPropertyPreconditions } from "./zookeeper-properties.ts"
 
-export { byNeeds } from "./need.ts"
+export { splitByPreconditions } from "./need.ts"
 
-export const needsOfZooKeeper: Needs<ZooKeeperConfig> = { ...zooKeeperPropertyNeeds, ...zooKeeperGoalNeeds }
-
-export const needsOfCluster: Needs<ClusterConfig> = {
-  ...zooKeeperGoalNeeds,
-  ...kafkaPropertyNeeds,
-  ...administrationNeeds,
-  ...brokerGoalNeeds,
-  ...controllerGoalNeeds,
-  ...noticeNeeds,
-  ...needsOnReplicas,
+export const zooKeeperPreconditions: Preconditions<ZooKeeperConfig> = {
+  ...zooKeeperPropertyPreconditions,
+  ...zooKeeperGoalPreconditions,
 }
 
-export const needsOfKraft: Needs<KraftClusterConfig> = {
-  ...kafkaPropertyNeeds,
-  ...brokerGoalNeeds,
-  ...recoveryNeeds,
-  ...kraftGoalNeeds,
-  ...noticeNeeds,
-  ...needsOnReplicas,
+export const clusterPreconditions: Preconditions<ClusterConfig> = {
+  ...zooKeeperGoalPreconditions,
+  ...kafkaPropertyPreconditions,
+  ...administrationPreconditions,
+  ...brokerGoalPreconditions,
+  ...controllerGoalPreconditions,
+  ...noticePreconditions,
+  ...replicatedPreconditions,
+}
+
+export const kraftPreconditions: Preconditions<KraftClusterConfig> = {
+  ...kafkaPropertyPreconditions,
+  ...brokerGoalPreconditions,
+  ...recoveryPreconditions,
+  ...kraftGoalPreconditions,
+  ...noticePreconditions,
+  ...replicatedPreconditions,
 }

@@ -2,36 +2,39 @@ import type { Property } from "../../src/engine/index.ts"
 import type { Rules } from "../../src/model/rules.ts"
 
 /** What a configuration must have, so that a search checks a property or requires a goal. */
-export interface Need<Config> {
+export interface Precondition<Config> {
   /** Completes "It needs …". */
-  readonly says: string
+  readonly description: string
   isMet(config: Config): boolean
 }
 
 /** Preconditions by the name of their property. A property without one is checked in every configuration. */
-export type Needs<Config> = Readonly<Record<string, Need<Config>>>
+export type Preconditions<Config> = Readonly<Record<string, Precondition<Config>>>
 
-export const need = <Config>(says: string, isMet: (config: Config) => boolean): Need<Config> => ({ says, isMet })
+export const definePrecondition = <Config>(
+  description: string,
+  isMet: (config: Config) => boolean,
+): Precondition<Config> => ({ description, isMet })
 
-interface Divided<Config, S> {
+interface SplitProperties<Config, S> {
   properties(config: Config, rules?: Rules): readonly Property<S>[]
   unpromised(config: Config, rules?: Rules): readonly Property<S>[]
   needOf(property: string): string | undefined
 }
 
 /** Divides the properties of a system: `check` includes those whose precondition is met, and the others only on request. */
-export function byNeeds<Config, S extends object>(
+export function splitByPreconditions<Config, S extends object>(
   all: (config: Config, rules: Rules) => readonly Property<S>[],
-  needs: Needs<Config>,
-): Divided<Config, S> {
-  function where(isMet: boolean, given: Config, rules: Rules = {}): readonly Property<S>[] {
+  preconditions: Preconditions<Config>,
+): SplitProperties<Config, S> {
+  function select(isMet: boolean, given: Config, rules: Rules = {}): readonly Property<S>[] {
     // Preconditions cache by object identity, and the caller may have changed its object since the last call.
     const config = { ...given }
-    return all(given, rules).filter(({ name }) => (needs[name]?.isMet(config) ?? true) === isMet)
+    return all(given, rules).filter(({ name }) => (preconditions[name]?.isMet(config) ?? true) === isMet)
   }
   return {
-    properties: (config, rules) => where(true, config, rules),
-    unpromised: (config, rules) => where(false, config, rules),
-    needOf: (name) => needs[name]?.says,
+    properties: (config, rules) => select(true, config, rules),
+    unpromised: (config, rules) => select(false, config, rules),
+    needOf: (name) => preconditions[name]?.description,
   }
 }

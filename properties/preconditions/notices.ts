@@ -1,38 +1,38 @@
-import { type Cluster, clusterNeed, type KafkaConfig } from "./cluster-facts.ts"
+import { type AnyClusterConfig, type ClusterFacts, clusterPrecondition } from "./cluster-facts.ts"
 import { electsUncleanly } from "./leader-changes.ts"
-import type { Needs } from "./need.ts"
+import type { Preconditions } from "./need.ts"
 
-function acks({ kafka, isWritten }: Cluster): readonly string[] {
+function acks({ kafka, isWritten }: ClusterFacts): readonly string[] {
   if (!isWritten) return []
   return kafka.producer === "idempotent" ? ["all"] : kafka.acks
 }
 
 /** When `check` looks out for each loss. No run has to reach one, so these preconditions are generous. */
-export const noticeNeeds: Needs<KafkaConfig> = {
-  "a-deleted-topic-returns": clusterNeed(
+export const noticePreconditions: Preconditions<AnyClusterConfig> = {
+  "a-deleted-topic-returns": clusterPrecondition(
     "a client, kafka.autoCreateTopics and budgets.missingTopicsCreated",
     ({ kafka, has }) => kafka.clients > 0 && kafka.autoCreateTopics === "on" && has("missingTopicsCreated"),
   ),
-  "a-lost-disk-costs-an-acknowledged-record": clusterNeed(
+  "a-lost-disk-costs-an-acknowledged-record": clusterPrecondition(
     "a record with acks=all, and a broker that loses data",
     (cluster) => acks(cluster).includes("all") && cluster.has("lostDisks", "lostTails"),
   ),
-  "lost-metadata-costs-an-acknowledged-record": clusterNeed(
+  "lost-metadata-costs-an-acknowledged-record": clusterPrecondition(
     "an acknowledged record, and a controller or a ZooKeeper server that loses data",
     (cluster) =>
       acks(cluster).some((one) => one !== "0") &&
       (cluster.has("controllerDiskLosses", "serverDiskLosses") ||
         (cluster.has("controllerTailLosses", "serverTailLosses") && cluster.has("topicsCreated", "topicsExpanded"))),
   ),
-  "a-record-with-acks-1-is-lost": clusterNeed(
+  "a-record-with-acks-1-is-lost": clusterPrecondition(
     "a record with acks=1, and two brokers",
     (cluster) => acks(cluster).includes("1") && cluster.kafka.brokers > 1,
   ),
-  "an-unclean-election-loses-a-record": clusterNeed(
+  "an-unclean-election-loses-a-record": clusterPrecondition(
     "a record with acks=all, and unclean elections",
     (cluster) => acks(cluster).includes("all") && electsUncleanly(cluster),
   ),
-  "a-consumer-skips-a-record": clusterNeed(
+  "a-consumer-skips-a-record": clusterPrecondition(
     "a record, and a consumer with kafka.offsetReset=latest",
     ({ kafka, isWritten }) => isWritten && kafka.consumer === "reads" && kafka.offsetReset === "latest",
   ),

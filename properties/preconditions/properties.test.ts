@@ -12,21 +12,20 @@ import { packageRoot } from "../../src/support/package-root.ts"
 import { scenarioWith, smallConfigs } from "../../test/small-configs.ts"
 import { isThorough } from "../../test/thorough.ts"
 import { systems } from "../systems.ts"
-import { needsOfCluster, needsOfKraft, needsOfZooKeeper } from "./index.ts"
+import { clusterPreconditions, kraftPreconditions, zooKeeperPreconditions } from "./index.ts"
 
-test.each(Object.entries({ cluster: needsOfCluster, kraft: needsOfKraft, zookeeper: needsOfZooKeeper }))(
-  "every need of %s belongs to one of its properties",
-  (model, needs) => {
-    const names = systems
-      .filter(({ name }) => name === model)
-      .flatMap((system) => {
-        const withOption = system.optionalPart ? [system.config.parse({ [system.optionalPart.key]: {} })] : []
-        return [...configsByGrain(system), ...withOption].flatMap((config) => propertiesByName(system, config))
-      })
-      .map(({ name }) => name)
-    expect(Object.keys(needs).filter((name) => !names.includes(name))).toEqual([])
-  },
-)
+test.each(
+  Object.entries({ cluster: clusterPreconditions, kraft: kraftPreconditions, zookeeper: zooKeeperPreconditions }),
+)("every need of %s belongs to one of its properties", (model, needs) => {
+  const names = systems
+    .filter(({ name }) => name === model)
+    .flatMap((system) => {
+      const withOption = system.optionalPart ? [system.config.parse({ [system.optionalPart.key]: {} })] : []
+      return [...configsByGrain(system), ...withOption].flatMap((config) => propertiesByName(system, config))
+    })
+    .map(({ name }) => name)
+  expect(Object.keys(needs).filter((name) => !names.includes(name))).toEqual([])
+})
 
 const orders = (replicationFactor: number, minInsyncReplicas: number) => ({
   topics: { orders: { replicationFactor, minInsyncReplicas } },

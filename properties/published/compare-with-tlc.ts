@@ -7,7 +7,7 @@ import { publishedProperties, validHighWatermark } from "./index.ts"
 import { type TlcFigures, tlcFigures } from "./tlc.ts"
 
 /** One row of TLC's figures for a module, and a search that can be compared with it. */
-export interface Compared {
+export interface TlcComparison {
   readonly module: string
   readonly figures: TlcFigures
   search(names: readonly string[]): ReturnType<typeof exhaustive>
@@ -17,7 +17,10 @@ export interface Compared {
 export const invariants = ["WeakIsr", "StrongIsr", "ValidHighWatermark"] as const
 
 /** Searches a model with some of its properties. */
-export function searched<S extends object>(model: Model<S>, properties: readonly Property<S>[]): Compared["search"] {
+export function createSearch<S extends object>(
+  model: Model<S>,
+  properties: readonly Property<S>[],
+): TlcComparison["search"] {
   return (names) =>
     exhaustive(
       model,
@@ -25,21 +28,21 @@ export function searched<S extends object>(model: Model<S>, properties: readonly
     )
 }
 
-function compared(module: string, figures: TlcFigures): Compared {
+function createComparison(module: string, figures: TlcFigures): TlcComparison {
   const [replicas, ...others] = figures.bounds
   if (module === "AsyncIsr") {
     const [maxOffset, maxVersion] = others
     const config = asyncIsrConfig.parse({ replicas, maxOffset, maxVersion })
-    return { module, figures, search: searched(asyncIsr(config), [validHighWatermark(config)]) }
+    return { module, figures, search: createSearch(asyncIsr(config), [validHighWatermark(config)]) }
   }
   const [logSize, maxRecords, maxLeaderEpoch] = others
   const config = publishedConfig.parse({ replicas, logSize, maxRecords, maxLeaderEpoch })
   const spec = publishedSpecs.find((one) => one.module === module)
   if (spec === undefined) throw new Error(`no module ${module}`)
-  return { module, figures, search: searched(spec.model(config), publishedProperties) }
+  return { module, figures, search: createSearch(spec.model(config), publishedProperties) }
 }
 
 /** Every row of every module. */
 export const rows = Object.entries(tlcFigures as Readonly<Record<string, readonly TlcFigures[]>>).flatMap(
-  ([module, all]) => all.map((figures) => compared(module, figures)),
+  ([module, all]) => all.map((figures) => createComparison(module, figures)),
 )

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { publishedConfig } from "../../src/model/published/kafka/config.ts"
 import { publishedSpecs } from "../../src/model/published/kafka/specs.ts"
 import { some } from "../../test/thorough.ts"
-import { invariants, rows, searched } from "./compare-with-tlc.ts"
+import { createSearch, invariants, rows } from "./compare-with-tlc.ts"
 import { publishedProperties } from "./index.ts"
 import { tlcFigures } from "./tlc.ts"
 
@@ -27,6 +27,6 @@ test.each(some(breaking))(
 )
 
 test.each(publishedSpecs)("$module breaks LeaderInIsr from the start, as TLC says", ({ model }) => {
-  const { violation } = searched(model(publishedConfig.parse({})), publishedProperties)(["LeaderInIsr"])
+  const { violation } = createSearch(model(publishedConfig.parse({})), publishedProperties)(["LeaderInIsr"])
   expect(violation).toMatchObject({ length: 0, where: { leader: null } })
 })

@@ -6,7 +6,7 @@ import { judgeHistory } from "../../src/oracle/history/judge-history.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
 import { corrected, transactionHistories } from "../../test/generated/transaction-histories.ts"
 import { scenarioWith } from "../../test/small-configs.ts"
-import { transactionHistory } from "./client-history.ts"
+import { buildTransactionHistory } from "./client-history.ts"
 
 const older = { protocol: "KIP-98" }
 const faults = { producerCrashes: 1, lateRequests: 2, failedSends: 1, transactionTimeouts: 1, stateWriteTimeouts: 1 }
@@ -116,7 +116,7 @@ test.each([
       model,
       properties.filter(({ name }) => name === broken),
     ).violation?.steps ?? []
-  const events = transactionHistory(oneLogTransactions(config as never), model as never, steps)
+  const events = buildTransactionHistory(oneLogTransactions(config as never), model as never, steps)
   expect(
     judgeHistory(historyOf(events)).violation?.promise,
     events.map((event) => JSON.stringify(event)).join("\n"),

@@ -7,11 +7,11 @@ import { selectWhere } from "../../src/model/story-parts.ts"
 import { callOf } from "../../src/model/transactions/calls.ts"
 import { offsetsLog } from "../../src/model/transactions/entries.ts"
 import { committedOffset } from "../../src/model/transactions/group/offsets-log.ts"
-import type { Fetched } from "../../src/model/transactions/history.ts"
+import type { FetchedTxnRecords } from "../../src/model/transactions/history.ts"
 import { fetchEnd, visibleWrites } from "../../src/model/transactions/partition/stable-offset.ts"
 import type { ProducerNumber } from "../../src/model/transactions/requests.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import { idOf, producerCall, type Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import { idOf, producerCall, type TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { upTo } from "../../src/model/up-to.ts"
 import { latestLog } from "./leaders.ts"
 import { isAvailable } from "./outages.ts"
@@ -28,8 +28,8 @@ const input = { group: "group", partition: "input-0" }
  * What transactional producers and their consumers see of a run, as a history that `judgeHistory` reads. At the end everything heals,
  * and each partition is read with both isolation levels. So the model is checked by the same properties as a real cluster.
  */
-export function transactionHistory<S extends Transactional>(
-  transactions: Transactions,
+export function buildTransactionHistory<S extends TransactionalState>(
+  transactions: TransactionSetup,
   model: Model<S>,
   steps: readonly Step[],
 ): readonly Event[] {
@@ -40,7 +40,7 @@ export function transactionHistory<S extends Transactional>(
     if (after === undefined) return
     const within = model.story?.within?.(state, step) ?? []
     for (const finer of within.length > 0 ? within : [{ ...step, after }]) {
-      events.push(...eventsOf(transactions, state, finer))
+      events.push(...listStepEvents(transactions, state, finer))
       state = finer.after
     }
     state = after
@@ -49,44 +49,53 @@ export function transactionHistory<S extends Transactional>(
   const { steps: healing, settled } = heal(model, state, healingStepsMax)
   for (const step of healing) take(step)
   const canRead = settled && transactions.partitions.every((partition) => isAvailable(transactions, state, partition))
-  return canRead ? [...events, ...finalReads(transactions, state)] : events
+  return canRead ? [...events, ...createFinalReads(transactions, state)] : events
 }
 
-const done = (request: Event, answer: Event = {}): readonly Event[] => [
+const createCompletedCall = (request: Event, response: Event = {}): readonly Event[] => [
   { ...request, type: "invoke" },
-  { process: request.process, f: request.f, type: "ok", ...answer },
+  { process: request.process, f: request.f, type: "ok", ...response },
 ]
 
-const initRequest = (transactions: Transactions, producer: ProducerNumber): Event => ({
+const initRequest = (transactions: TransactionSetup, producer: ProducerNumber): Event => ({
   process: producer,
   f: "init-producer",
   transactionalId: idOf(transactions, producer),
 })
 
 /** The header, the inputs of the application, and the producers that are ready from the start. */
-function firstEvents(transactions: Transactions, { history }: Transactional): readonly Event[] {
+function firstEvents(transactions: TransactionSetup, { history }: TransactionalState): readonly Event[] {
   const { rules, producers, members } = transactions
   const { partition } = input
   return [
     { format: "quorate-history/1", system: "kafka", config: { reset: rules.offsetReset } },
     ...upTo(members.length > 0 ? rules.inputs : 0).flatMap((number) =>
-      done({ process: "source", f: "produce", partition, value: `input ${number}` }, { offset: number - 1 }),
+      createCompletedCall(
+        { process: "source", f: "produce", partition, value: `input ${number}` },
+        { offset: number - 1 },
+      ),
     ),
-    ...producers.filter((one) => history.identities[one]).flatMap((one) => done(initRequest(transactions, one))),
+    ...producers
+      .filter((one) => history.identities[one])
+      .flatMap((one) => createCompletedCall(initRequest(transactions, one))),
   ]
 }
 
-function eventsOf(transactions: Transactions, before: Transactional, step: FinerStep<Transactional>): readonly Event[] {
+function listStepEvents(
+  transactions: TransactionSetup,
+  before: TransactionalState,
+  step: FinerStep<TransactionalState>,
+): readonly Event[] {
   const { after } = step
   return [
     ...transactions.producers.flatMap((producer) => {
-      const was = writeOf(before, producer)
-      const is = writeOf(after, producer)
+      const was = findPendingWrite(before, producer)
+      const is = findPendingWrite(after, producer)
       // An offset commit has no sequence number, so each copy counts as a request of its own.
       const isRepeated = was?.f === "commit-offsets" && isStepOf(producer, "RepeatRequest", step)
       const hasChanged = isRepeated || !sameData(was, is)
       return [
-        ...(was && hasChanged ? [writeAnswer(before, producer, was, step)] : []),
+        ...(was && hasChanged ? [createWriteResponse(before, producer, was, step)] : []),
         ...initEvents(transactions, producer, before, after),
         ...transactionEvents(producer, before, after),
         ...(is && hasChanged ? [{ ...is, type: "invoke" }] : []),
@@ -95,16 +104,16 @@ function eventsOf(transactions: Transactions, before: Transactional, step: Finer
     ...Object.entries(after.history.fetched)
       .filter(([partition, fetched]) => !sameData(fetched, before.history.fetched[partition]))
       .flatMap(([partition, { records }]) =>
-        read(partition, { isolation: transactions.rules.isolationLevel }, records.map(shown)),
+        read(partition, { isolation: transactions.rules.isolationLevel }, records.map(toHistoryRecord)),
       ),
   ]
 }
 
 function initEvents(
-  transactions: Transactions,
+  transactions: TransactionSetup,
   producer: ProducerNumber,
-  before: Transactional,
-  after: Transactional,
+  before: TransactionalState,
+  after: TransactionalState,
 ): readonly Event[] {
   if (before.history.identities[producer]) return []
   const request = initRequest(transactions, producer)
@@ -114,7 +123,11 @@ function initEvents(
 }
 
 /** The calls of begin, commit and abort. An error does not tell what has become of a transaction. */
-function transactionEvents(producer: ProducerNumber, before: Transactional, after: Transactional): readonly Event[] {
+function transactionEvents(
+  producer: ProducerNumber,
+  before: TransactionalState,
+  after: TransactionalState,
+): readonly Event[] {
   return Object.entries(after.history.begun).flatMap(([number, is]) => {
     if (is.producer !== producer) return []
     const was = before.history.begun[Number(number)]
@@ -132,11 +145,11 @@ function transactionEvents(producer: ProducerNumber, before: Transactional, afte
   })
 }
 
-const valueText = ({ transaction, value }: Omit<Fetched["records"][number], "offset">): string =>
+const formatValue = ({ transaction, value }: Omit<FetchedTxnRecords["records"][number], "offset">): string =>
   `t${transaction}.${value}`
 
 /** The record or the offset for whose response an application waits. It waits for a record from before its partition is added. */
-function writeOf(state: Transactional, process: ProducerNumber): Event | null {
+function findPendingWrite(state: TransactionalState, process: ProducerNumber): Event | null {
   const commit = callOf(state, producerCall(process), "OffsetCommit")?.request.committed
   if (commit) return { process, f: "commit-offsets", ...input, offset: commit.offset }
   const { number: transaction = 0, writes = [] } = state.producers[process]?.transaction ?? {}
@@ -144,14 +157,14 @@ function writeOf(state: Transactional, process: ProducerNumber): Event | null {
   const { partition, payload } = writes[0]
   if (payload.kind === "offset") return { process, f: "send-offsets", ...input, offset: payload.offset }
   const source = payload.input !== undefined && { input: { partition: input.partition, offset: payload.input } }
-  return { process, f: "produce", partition, value: valueText({ ...payload, transaction }), ...source }
+  return { process, f: "produce", partition, value: formatValue({ ...payload, transaction }), ...source }
 }
 
 const isStepOf = (producer: ProducerNumber, name: string, { action, choice }: Step): boolean =>
   action === name && (choice as { readonly call: string }).call === producerCall(producer)
 
 /** A write that is not acknowledged may be in the log all the same, since another copy of its request may have arrived. */
-function writeAnswer(before: Transactional, process: ProducerNumber, { f }: Event, step: Step): Event {
+function createWriteResponse(before: TransactionalState, process: ProducerNumber, { f }: Event, step: Step): Event {
   const place = before.calls[producerCall(process)]?.atLeader
   const isAcknowledged = isStepOf(process, "AcknowledgeAppend", step) && place?.stage === "appended"
   return isAcknowledged
@@ -159,33 +172,40 @@ function writeAnswer(before: Transactional, process: ProducerNumber, { f }: Even
     : { process, f, type: "info" }
 }
 
-type Shown = readonly [offset: number, value: string]
+type HistoryRecord = readonly [offset: number, value: string]
 
-const shown = (record: Fetched["records"][number]): Shown => [record.offset, valueText(record)]
+const toHistoryRecord = (record: FetchedTxnRecords["records"][number]): HistoryRecord => [
+  record.offset,
+  formatValue(record),
+]
 
-const read = (partition: PartitionName, how: Event, records: readonly Shown[]): readonly Event[] =>
-  done({ process: "reader", f: "fetch", partition, offset: 0, ...how }, { records })
+const read = (partition: PartitionName, how: Event, records: readonly HistoryRecord[]): readonly Event[] =>
+  createCompletedCall({ process: "reader", f: "fetch", partition, offset: 0, ...how }, { records })
 
 /** Appends a non-transactional record first. That distinguishes an aborted transaction from a hanging one, which would hide the record. */
-function finalReadsOf(transactions: Transactions, state: Transactional, partition: PartitionName): readonly Event[] {
+function readWholePartition(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  partition: PartitionName,
+): readonly Event[] {
   const log = latestLog(transactions, state, partition)
   if (log === null || log.highWatermark < log.entries.length) return []
   const last = [log.highWatermark, "last"] as const
   return [
-    ...done({ process: "reader", f: "produce", partition, value: last[1] }, { offset: last[0] }),
+    ...createCompletedCall({ process: "reader", f: "produce", partition, value: last[1] }, { offset: last[0] }),
     ...(["read_uncommitted", "read_committed"] as const).flatMap((isolation) => {
       const rules = { ...transactions.rules, isolationLevel: isolation }
-      const records = visibleWrites(rules, log).map(({ offset, written }) => shown({ ...written, offset }))
+      const records = visibleWrites(rules, log).map(({ offset, written }) => toHistoryRecord({ ...written, offset }))
       const all = fetchEnd(rules, log) === log.highWatermark ? [...records, last] : records
       return read(partition, { isolation, final: true }, all)
     }),
   ]
 }
 
-function finalReads(transactions: Transactions, state: Transactional): readonly Event[] {
-  const reads = transactions.dataPartitions.flatMap((partition) => finalReadsOf(transactions, state, partition))
+function createFinalReads(transactions: TransactionSetup, state: TransactionalState): readonly Event[] {
+  const reads = transactions.dataPartitions.flatMap((partition) => readWholePartition(transactions, state, partition))
   const offsets = transactions.members.length > 0 ? latestLog(transactions, state, offsetsLog) : null
   if (offsets === null) return reads
   const offset = committedOffset(offsets.entries)?.offset ?? -1
-  return [...reads, ...done({ process: "reader", f: "committed", ...input, final: true }, { offset })]
+  return [...reads, ...createCompletedCall({ process: "reader", f: "committed", ...input, final: true }, { offset })]
 }

@@ -1,20 +1,20 @@
 import { always, alwaysForEach, type Property } from "../../src/engine/index.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
 import { preparedResult } from "../../src/model/transactions/coordinator/decision.ts"
-import { storedStates } from "../../src/model/transactions/coordinator/load.ts"
+import { readStoredStates } from "../../src/model/transactions/coordinator/load.ts"
 import {
-  type Marker,
-  type Result,
-  type TransactionState,
+  type TransactionMetadata,
+  type TxnMarker,
+  type TxnResult,
   transactionLog,
 } from "../../src/model/transactions/entries.ts"
-import { type Placed, writesIn } from "../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
-import { latestLog, leaderLogs, markersIn, statesById } from "./leaders.ts"
+import { type LoggedWrite, listWrites } from "../../src/model/transactions/partition/stable-offset.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
+import { groupStatesById, latestLog, leaderLogs, listMarkers } from "./leaders.ts"
 
 /** Whether the states of an id hold the decision of a marker. A decision that failed to commit can be followed by another. */
-const holdsDecision = (states: readonly TransactionState[], marker: Marker): boolean =>
+const holdsDecision = (states: readonly TransactionMetadata[], marker: TxnMarker): boolean =>
   states.some((state, at) => {
     const isSame = state.producerId === marker.producerId && state.producerEpoch === marker.producerEpoch
     const completion = marker.result === "commit" ? "CompleteCommit" : "CompleteAbort"
@@ -22,23 +22,23 @@ const holdsDecision = (states: readonly TransactionState[], marker: Marker): boo
   })
 
 /** What the coordinator has decided about the last transaction of a producer id, if it has. */
-function lastDecision(states: readonly TransactionState[], producerId: number): Result | null {
+function findLastDecision(states: readonly TransactionMetadata[], producerId: number): TxnResult | null {
   const last = states.findLast((state) => state.producerId === producerId && state.partitions.length > 0)
   return last ? preparedResult(last) : null
 }
 
-export const decisionsStand = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const decisionsStand = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "decisions-stand",
     says: "Once a leader has a transaction's marker, no coordinator decides the opposite outcome",
     cites: ["transactions.state-writes", "transactions.load"],
     each: () => transactions.partitions,
     broken(state, partition) {
-      const markers = leaderLogs(transactions, state, partition).flatMap(({ entries }) => markersIn(entries))
+      const markers = leaderLogs(transactions, state, partition).flatMap(({ entries }) => listMarkers(entries))
       if (markers.length === 0) return null
-      for (const [id, states] of statesById(transactions, state) ?? [])
+      for (const [id, states] of groupStatesById(transactions, state) ?? [])
         for (const marker of markers) {
-          const decided = lastDecision(states, marker.producerId)
+          const decided = findLastDecision(states, marker.producerId)
           if (decided !== null && decided !== marker.result && !holdsDecision(states, marker))
             return { id, partition, marker: marker.result, decided }
         }
@@ -46,8 +46,8 @@ export const decisionsStand = (transactions: Transactions): Property<Transaction
     },
   })
 
-export const replacedCoordinatorsAreFenced = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const replacedCoordinatorsAreFenced = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "replaced-coordinators-are-fenced",
     says: "Once a partition has a coordinator's marker for a producer id, it gets none from an earlier coordinator",
     cites: ["transactions.coordinator-fencing"],
@@ -55,7 +55,7 @@ export const replacedCoordinatorsAreFenced = (transactions: Transactions): Prope
     broken(state, partition) {
       for (const { entries } of leaderLogs(transactions, state, partition)) {
         const epochOf = new Map<number, number>()
-        for (const { producerId, coordinatorEpoch } of markersIn(entries)) {
+        for (const { producerId, coordinatorEpoch } of listMarkers(entries)) {
           const before = epochOf.get(producerId) ?? coordinatorEpoch
           if (coordinatorEpoch < before) return { partition, coordinatorEpoch, before }
           epochOf.set(producerId, coordinatorEpoch)
@@ -66,34 +66,34 @@ export const replacedCoordinatorsAreFenced = (transactions: Transactions): Prope
   })
 
 /** The first committed write of a partition that is open, and for which the coordinator will send no marker. */
-export function unlistedWrite(
-  transactions: Transactions,
-  state: Transactional,
+export function findUnlistedWrite(
+  transactions: TransactionSetup,
+  state: TransactionalState,
   partition: PartitionName,
-): Placed | undefined {
+): LoggedWrite | undefined {
   const log = latestLog(transactions, state, partition)
-  const open = log ? writesIn(log.entries).filter(({ offset, closed }) => !closed && offset < log.highWatermark) : []
+  const open = log ? listWrites(log.entries).filter(({ offset, closed }) => !closed && offset < log.highWatermark) : []
   const entries = open.length > 0 ? latestLog(transactions, state, transactionLog)?.entries : undefined
   if (entries === undefined) return undefined
-  const listed = [...storedStates(entries).values()]
+  const listed = [...readStoredStates(entries).values()]
     .filter((stored) => stored.state.partitions.includes(partition))
     .map((stored) => stored.state.producerId)
   return open.find(({ written }) => !listed.includes(written.producerId))
 }
 
-export const openTransactionsAreListed = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const openTransactionsAreListed = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "open-transactions-are-listed",
     says: "The coordinator's log lists each partition in which a transaction is open",
     cites: ["transactions.add-partitions", "transactions.verification", "transactions.verification-guard"],
     each: () => transactions.partitions,
     broken(state, partition) {
-      const found = unlistedWrite(transactions, state, partition)
+      const found = findUnlistedWrite(transactions, state, partition)
       return found ? { transaction: found.written.transaction, partition, offset: found.offset } : null
     },
   })
 
-export const noIllegalTransition = always<Transactional>({
+export const noIllegalTransition = always<TransactionalState>({
   name: "no-illegal-transition",
   says: "A coordinator changes a transactional id only as Kafka's state machine allows, and no epoch overflows",
   cites: ["transactions.end-txn", "transactions.init-producer-id"],

@@ -3,23 +3,23 @@ import { transactionBudgets } from "../../src/model/transactions/config.ts"
 import { offsetsLog, transactionLog } from "../../src/model/transactions/entries.ts"
 import { oneLog } from "../../src/model/transactions/one-log/logs.ts"
 import type { ProducerNumber, TransactionError } from "../../src/model/transactions/requests.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import { idOf, predecessorOf, protocolOf, type Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import { idOf, predecessorOf, protocolOf, type TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { latestLog } from "./leaders.ts"
 
 /* The history keeps a producer's last error, so a cause must still show in every later state. */
 
 interface Failure {
-  readonly transactions: Transactions
-  readonly state: Transactional
+  readonly transactions: TransactionSetup
+  readonly state: TransactionalState
   readonly producer: ProducerNumber
   readonly error: TransactionError
 }
 
 /** Whether something has happened that can cause this error of this producer. */
 export function hasCause(
-  transactions: Transactions,
-  state: Transactional,
+  transactions: TransactionSetup,
+  state: TransactionalState,
   producer: ProducerNumber,
   error: TransactionError,
 ): boolean {
@@ -113,20 +113,20 @@ function mayLoseVerification(failure: Failure): boolean {
 }
 
 /** The budgets that leave no deposed leader behind, and remove no committed entry. */
-const keepingLeaders: readonly string[] = [
+const harmlessBudgets: readonly string[] = [
   ...Object.keys(transactionBudgets),
   ...["coordinatorChanges", "leaderChanges", "records", "offsetLookups"],
 ]
 
 /** The budgets that affect a partition only by ending its leader epoch. */
-const endingEpochs: readonly string[] = [
+const epochEndingBudgets: readonly string[] = [
   ...["preferredElections", "reassignments", "sessionExpiries", "slowFollowers", "cuts"],
   ...["controllerMoves", "controllerFailovers", "topicsDeleted"],
 ]
 
 /** The budgets that affect a partition only by ending its leader epoch or by restarting its leader, which may keep the epoch. */
-const endingLeaderships: readonly string[] = [
-  ...endingEpochs,
+const leadershipEndingBudgets: readonly string[] = [
+  ...epochEndingBudgets,
   ...["brokerCrashes", "controlledShutdowns", "lostTails", "lostDisks", "diskFailures"],
 ]
 
@@ -135,12 +135,12 @@ function mayBeStale(failure: Failure, partition: PartitionName, sinceEpoch = 0):
   const { transactions, state } = failure
   const faults = Object.keys(transactions.budgets).filter(
     (name) =>
-      !keepingLeaders.includes(name) &&
+      !harmlessBudgets.includes(name) &&
       hasSpent(failure, name) &&
-      (!endingEpochs.includes(name) || latestLog(transactions, state, partition)?.leaderEpoch !== sinceEpoch),
+      (!epochEndingBudgets.includes(name) || latestLog(transactions, state, partition)?.leaderEpoch !== sinceEpoch),
   )
   if (faults.length === 0) return false
-  if (faults.some((name) => !endingLeaderships.includes(name))) return true
+  if (faults.some((name) => !leadershipEndingBudgets.includes(name))) return true
   return (
     followsFromLeaderChange(failure, partition) &&
     (latestLog(transactions, state, partition) === null || !transactions.logs.hasKeptLeader?.(state, partition))

@@ -4,13 +4,13 @@ import { kraftClusterConfig, kraftTransactions } from "../../src/model/kraft/ind
 import { noteError } from "../../src/model/transactions/history.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { ReplicatedRun } from "../../test/drivers/replicated.ts"
 import { TransactionRun } from "../../test/drivers/transactions.ts"
 import { hasCause } from "./error-causes.ts"
 import { producersFailForAReason } from "./fencing.ts"
-import { skippedByGroup } from "./group/inputs.ts"
+import { findSkippedByGroup } from "./group/inputs.ts"
 
 test.each([
   ["PRODUCER_FENCED", "transactionTimeouts", "applicationAborts"],
@@ -28,8 +28,8 @@ test.each([
   const { state } = new TransactionRun()
   const property = producersFailForAReason(
     oneLogTransactions(oneLogConfig.parse({ budgets: state.budgets })),
-  ) as Always<Transactional>
-  const after = (fault: string): Transactional =>
+  ) as Always<TransactionalState>
+  const after = (fault: string): TransactionalState =>
     changed(state, ({ budgets, history }) => {
       budgets[fault] = 0
       history.producerErrors[1] = error
@@ -133,8 +133,8 @@ test("an input whose commit was called, but aborted, is not processed", () => {
     const marker = logs["__consumer_offsets-0"]?.entries.find((entry) => entry?.content?.kind === "marker")
     Object.assign(marker?.content ?? {}, { result: "abort" })
   })
-  expect(skippedByGroup(transactions, state)).toBeNull()
-  expect(skippedByGroup(transactions, aborted)).toEqual({ input: 0, offset: 2 })
+  expect(findSkippedByGroup(transactions, state)).toBeNull()
+  expect(findSkippedByGroup(transactions, aborted)).toEqual({ input: 0, offset: 2 })
 })
 
 test("a timeout fences only its own transactional id", () => {

@@ -3,15 +3,15 @@ import { always, alwaysForEach, type Property, type Where } from "../../src/engi
 import { transactionLog } from "../../src/model/transactions/entries.ts"
 import type { FencedWrite } from "../../src/model/transactions/history.ts"
 import type { ProducerNumber } from "../../src/model/transactions/requests.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { hasCause } from "./error-causes.ts"
 import { leaderLogs } from "./leaders.ts"
 
 /** The first of these writes that is committed. A deposed coordinator may accept a request, but it cannot commit the write. */
-function firstCommitted(
-  transactions: Transactions,
-  state: Transactional,
+function findCommittedWrite(
+  transactions: TransactionSetup,
+  state: TransactionalState,
   writes: readonly FencedWrite[],
 ): Where | null {
   const found = writes.find(({ offset, leaderEpoch }) =>
@@ -22,27 +22,27 @@ function firstCommitted(
   return found ? { producer: found.producer, request: found.request, status: found.status } : null
 }
 
-export const successorsFence = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const successorsFence = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "successors-fence",
     says: "Once a later producer of a transactional id is initialised, the coordinator accepts no commit of an earlier one",
     cites: ["transactions.init-producer-id", "transactions.end-txn"],
     broken(state) {
       const commits = state.history.fencedWrites.filter(({ status }) => status === "PrepareCommit")
-      return firstCommitted(transactions, state, commits)
+      return findCommittedWrite(transactions, state, commits)
     },
   })
 
-export const theFencedDoNoHarm = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const theFencedDoNoHarm = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "the-fenced-do-no-harm",
     says: "Once a later producer of a transactional id is initialised, no request of an earlier one changes the state of that id",
     cites: ["transactions.init-producer-id", "transactions.add-partitions", "transactions.end-txn"],
-    broken: (state) => firstCommitted(transactions, state, state.history.fencedWrites),
+    broken: (state) => findCommittedWrite(transactions, state, state.history.fencedWrites),
   })
 
-export const oneInstancePerEpoch = ({ producers }: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const oneInstancePerEpoch = ({ producers }: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "one-instance-per-epoch",
     says: "No two producers are given the same producer id and epoch",
     cites: ["transactions.init-producer-id", "transactions.end-txn"],
@@ -58,8 +58,8 @@ export const oneInstancePerEpoch = ({ producers }: Transactions): Property<Trans
     },
   })
 
-export const producersFailForAReason = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, ProducerNumber>({
+export const producersFailForAReason = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, ProducerNumber>({
     name: "producers-fail-for-a-reason",
     says: "A producer gets an error only after a fault or if another producer has its transactional id, and leaders reject a stale epoch as INVALID_PRODUCER_EPOCH. A failed send alone causes no fatal error or sequence gap",
     cites: ["transactions.verification-guard", "transactions.end-txn"],

@@ -1,20 +1,20 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
 import { preparedResult } from "../../src/model/transactions/coordinator/decision.ts"
-import { type Entries, type Marker, transactionLog } from "../../src/model/transactions/entries.ts"
-import type { Begun } from "../../src/model/transactions/history.ts"
-import type { Placed } from "../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
-import { committedWrites, leaderLogs, markersIn } from "./leaders.ts"
+import { type TxnLogEntries, type TxnMarker, transactionLog } from "../../src/model/transactions/entries.ts"
+import type { BegunTransaction } from "../../src/model/transactions/history.ts"
+import type { LoggedWrite } from "../../src/model/transactions/partition/stable-offset.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
+import { committedWrites, leaderLogs, listMarkers } from "./leaders.ts"
 import { isAcknowledged } from "./outcomes.ts"
 
 /* Goals read states and not the names of steps, since `prompt` puts several steps into one. */
 
 /** Whether a committed write of some partition passes a test, together with its transaction. */
 export const someWrite = (
-  transactions: Transactions,
-  state: Transactional,
-  passes: (write: Placed, begun: Begun | undefined) => boolean,
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  passes: (write: LoggedWrite, begun: BegunTransaction | undefined) => boolean,
 ): boolean =>
   transactions.dataPartitions.some((partition) =>
     committedWrites(transactions, state, partition).some(
@@ -22,13 +22,17 @@ export const someWrite = (
     ),
   )
 
-const someLog = (transactions: Transactions, state: Transactional, passes: (entries: Entries) => boolean): boolean =>
+const someLog = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  passes: (entries: TxnLogEntries) => boolean,
+): boolean =>
   transactions.partitions.some((partition) =>
     leaderLogs(transactions, state, partition).some(({ entries }) => passes(entries)),
   )
 
 /** Whether an earlier coordinator than the marker's has written the last decision of that producer id and epoch. */
-function isInherited(transactions: Transactions, state: Transactional, marker: Marker): boolean {
+function isInherited(transactions: TransactionSetup, state: TransactionalState, marker: TxnMarker): boolean {
   return leaderLogs(transactions, state, transactionLog).some(({ entries }) => {
     const decision = entries.findLast((entry) => {
       const stored = entry?.content?.kind === "state" ? entry.content.state : null
@@ -38,10 +42,12 @@ function isInherited(transactions: Transactions, state: Transactional, marker: M
   })
 }
 
-const isOfEpoch = (one: Pick<Marker, "producerId" | "producerEpoch">, { producerId, producerEpoch }: Marker): boolean =>
-  one.producerId === producerId && one.producerEpoch === producerEpoch
+const isOfEpoch = (
+  one: Pick<TxnMarker, "producerId" | "producerEpoch">,
+  { producerId, producerEpoch }: TxnMarker,
+): boolean => one.producerId === producerId && one.producerEpoch === producerEpoch
 
-const hasRepeatedMarker = (entries: Entries): boolean =>
+const hasRepeatedMarker = (entries: TxnLogEntries): boolean =>
   entries.some((entry, offset) => {
     const marker = entry?.content
     const previous = entries[offset - 1]?.content
@@ -50,7 +56,7 @@ const hasRepeatedMarker = (entries: Entries): boolean =>
   })
 
 /** The goals that show that runs get somewhere. */
-export const transactionGoals = (transactions: Transactions): readonly Sometimes<Transactional>[] => [
+export const transactionGoals = (transactions: TransactionSetup): readonly Sometimes<TransactionalState>[] => [
   sometimes({
     name: "a-transaction-is-committed",
     says: "A commit succeeds, and a partition has its marker",
@@ -84,7 +90,7 @@ export const transactionGoals = (transactions: Transactions): readonly Sometimes
     cites: ["transactions.load"],
     reached: (_, after) =>
       someLog(transactions, after, (entries) =>
-        markersIn(entries).some((marker) => isInherited(transactions, after, marker)),
+        listMarkers(entries).some((marker) => isInherited(transactions, after, marker)),
       ),
   }),
   sometimes({

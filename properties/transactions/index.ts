@@ -1,6 +1,6 @@
 import type { Property } from "../../src/engine/index.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import {
   decisionsStand,
   noIllegalTransition,
@@ -16,7 +16,7 @@ import { stableReads } from "./stable-reads.ts"
 import { transactionsEnd } from "./transactions-end.ts"
 
 /** The properties and goals of transactions, whatever keeps the logs. */
-export const transactionProperties = (transactions: Transactions): readonly Property<Transactional>[] => [
+export const transactionProperties = (transactions: TransactionSetup): readonly Property<TransactionalState>[] => [
   oneOutcome(transactions),
   onlyCommittedIsVisible(transactions),
   commitsSurvive(transactions),

@@ -1,30 +1,34 @@
 import { type Sometimes, sometimes } from "../../src/engine/index.ts"
-import { visibleWrites, writesIn } from "../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import { listWrites, visibleWrites } from "../../src/model/transactions/partition/stable-offset.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { someWrite } from "./goals.ts"
-import { committedWrites, leaderLogs, visibleIn } from "./leaders.ts"
+import { committedWrites, leaderLogs, listVisibleWrites } from "./leaders.ts"
 import { isAcknowledged } from "./outcomes.ts"
 
 /** For each data partition: the transaction of each record that consumers can read. */
-const visibleTransactions = (transactions: Transactions, state: Transactional): readonly (readonly number[])[] =>
+const visibleTransactions = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
+): readonly (readonly number[])[] =>
   transactions.dataPartitions.map((partition) =>
-    visibleIn(transactions, state, partition).map(({ written }) => written.transaction),
+    listVisibleWrites(transactions, state, partition).map(({ written }) => written.transaction),
   )
 
 /** Whether a transaction has a committed record that consumers cannot read, in a partition that they can reach. */
-const isHeldBack = (transactions: Transactions, state: Transactional, transaction: number): boolean =>
+const isHeldBack = (transactions: TransactionSetup, state: TransactionalState, transaction: number): boolean =>
   transactions.dataPartitions.some(
     (partition) =>
       committedWrites(transactions, state, partition).some(
         ({ written, closed }) => written.transaction === transaction && closed === null,
-      ) && !visibleIn(transactions, state, partition).some(({ written }) => written.transaction === transaction),
+      ) &&
+      !listVisibleWrites(transactions, state, partition).some(({ written }) => written.transaction === transaction),
   )
 
-function areInterleaved(transactions: Transactions, state: Transactional): boolean {
+function areInterleaved(transactions: TransactionSetup, state: TransactionalState): boolean {
   const orders = transactions.dataPartitions.flatMap((partition) =>
     leaderLogs(transactions, state, partition).map((log) =>
-      writesIn(log.entries, log.highWatermark)
+      listWrites(log.entries, log.highWatermark)
         .filter(({ closed }) => closed?.result === "commit")
         .map(({ written }) => written.transaction),
     ),
@@ -36,7 +40,7 @@ function areInterleaved(transactions: Transactions, state: Transactional): boole
 }
 
 /** Outcomes that users often assume to be impossible, and that Kafka allows. Each is a goal, so that a run shows it. */
-export const allowedOutcomes = (transactions: Transactions): readonly Sometimes<Transactional>[] => [
+export const allowedOutcomes = (transactions: TransactionSetup): readonly Sometimes<TransactionalState>[] => [
   sometimes({
     name: "transactions-interleave",
     says: "Two committed transactions interleave their records. Kafka does not isolate writes (G0)",
@@ -96,7 +100,7 @@ export const allowedOutcomes = (transactions: Transactions): readonly Sometimes<
     reached: (_, after) =>
       transactions.dataPartitions.some((partition) =>
         leaderLogs(transactions, after, partition).some(({ entries }) =>
-          writesIn(entries).some(({ written, closed }) => {
+          listWrites(entries).some(({ written, closed }) => {
             const marker = closed?.result === "abort" ? entries[closed.offset]?.content : undefined
             // The coordinator's own abort would raise the epoch.
             const isOwn = marker?.kind === "marker" && marker.producerEpoch === written.producerEpoch
@@ -111,7 +115,7 @@ export const allowedOutcomes = (transactions: Transactions): readonly Sometimes<
     cites: ["transactions.read-committed"],
     reached: (_, after) =>
       transactions.dataPartitions.some((partition) =>
-        visibleIn(transactions, after, partition).some(({ closed }) => closed?.result === "abort"),
+        listVisibleWrites(transactions, after, partition).some(({ closed }) => closed?.result === "abort"),
       ),
   }),
 ]

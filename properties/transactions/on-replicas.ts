@@ -2,9 +2,9 @@ import { derived } from "../../src/engine/derived.ts"
 import { budgetLeft, type Property, unless, type Where } from "../../src/engine/index.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
 import { offsetsLog, transactionLog } from "../../src/model/transactions/entries.ts"
-import type { Replicated } from "../../src/model/transactions/replicated/logs.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
-import type { KafkaCluster } from "../kafka/stored-partitions.ts"
+import type { ReplicatedTxnState } from "../../src/model/transactions/replicated/logs.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
+import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
 import { transactionProperties } from "./index.ts"
 import { replicaNotices } from "./notices.ts"
 
@@ -16,7 +16,7 @@ const essentialLogs: Readonly<Record<string, readonly PartitionName[]>> = {
 }
 
 /** The partitions of transactions in which an in-sync replica has lost data, or whose topic is deleted. */
-function damagedIn(transactions: Transactions, state: Replicated): readonly PartitionName[] {
+function listDamagedPartitions(transactions: TransactionSetup, state: ReplicatedTxnState): readonly PartitionName[] {
   const { partitions, logs } = transactions
   const lost = Object.keys(state.history.atRisk)
     .map((key) => key.slice(key.indexOf("/") + 1))
@@ -27,7 +27,7 @@ function damagedIn(transactions: Transactions, state: Replicated): readonly Part
 }
 
 /** The same transactions, in which the damaged partitions have no leader. */
-const without = (transactions: Transactions, damaged: readonly PartitionName[]): Transactions => ({
+const without = (transactions: TransactionSetup, damaged: readonly PartitionName[]): TransactionSetup => ({
   ...transactions,
   partitions: transactions.partitions.filter((partition) => !damaged.includes(partition)),
   logs: {
@@ -38,15 +38,15 @@ const without = (transactions: Transactions, damaged: readonly PartitionName[]):
 })
 
 /** Checks a property only where replication has kept its guarantee. */
-function whereIntact(
-  transactions: Transactions,
-  damageOf: (state: Replicated) => readonly PartitionName[],
-  property: Property<Replicated>,
-): Property<Replicated> {
+function limitToIntactLogs(
+  transactions: TransactionSetup,
+  damageOf: (state: ReplicatedTxnState) => readonly PartitionName[],
+  property: Property<ReplicatedTxnState>,
+): Property<ReplicatedTxnState> {
   const whole = unless(property, (state) => damageOf(state).length > 0)
   const essential = essentialLogs[property.name] ?? [transactionLog]
-  const byDamage = new Map<string, Property<Replicated> | undefined>()
-  const remainderIn = (state: Replicated): Property<Replicated> | undefined => {
+  const byDamage = new Map<string, Property<ReplicatedTxnState> | undefined>()
+  const remainderIn = (state: ReplicatedTxnState): Property<ReplicatedTxnState> | undefined => {
     const damaged = damageOf(state)
     if (damaged.length === 0 || essential.some((log) => damaged.includes(log))) return undefined
     const key = damaged.join()
@@ -58,7 +58,10 @@ function whereIntact(
     return byDamage.get(key)
   }
   if (whole.kind === "afterHealing")
-    return { ...whole, broken: (state: Replicated) => ((remainderIn(state) ?? whole) as typeof whole).broken(state) }
+    return {
+      ...whole,
+      broken: (state: ReplicatedTxnState) => ((remainderIn(state) ?? whole) as typeof whole).broken(state),
+    }
   if (whole.kind === "alwaysNext")
     return {
       ...whole,
@@ -66,26 +69,26 @@ function whereIntact(
     }
   if (whole.kind !== "always") return whole
   const { broken, parts } = whole
-  const inRemainder = (state: Replicated): Where | null =>
+  const inRemainder = (state: ReplicatedTxnState): Where | null =>
     (remainderIn(state) as typeof whole | undefined)?.broken(state) ?? null
   return {
     ...whole,
-    broken: (state: Replicated) => broken(state) ?? inRemainder(state),
-    ...(parts && { parts: (initial: Replicated) => [...parts(initial), inRemainder] }),
+    broken: (state: ReplicatedTxnState) => broken(state) ?? inRemainder(state),
+    ...(parts && { parts: (initial: ReplicatedTxnState) => [...parts(initial), inRemainder] }),
   }
 }
 
 /** The properties of transactions in a cluster with replicas, if it has transactions. They rest on what replication guarantees. */
-export function transactionsOnReplicas(transactions: Transactions | null): readonly Property<KafkaCluster>[] {
+export function transactionsOnReplicas(transactions: TransactionSetup | null): readonly Property<KafkaClusterState>[] {
   if (transactions === null) return []
-  const damageOf = derived((state: Replicated) => damagedIn(transactions, state))
+  const damageOf = derived((state: ReplicatedTxnState) => listDamagedPartitions(transactions, state))
   const properties = transactionProperties(transactions).map((property) =>
     property.kind === "sometimes"
       ? property
       : {
-          ...whereIntact(transactions, damageOf, property),
+          ...limitToIntactLogs(transactions, damageOf, property),
           says: `${property.says}. Not guaranteed where a topic is deleted or an in-sync replica lost data on disk`,
         },
   )
-  return [...properties, ...replicaNotices(transactions)] as unknown as readonly Property<KafkaCluster>[]
+  return [...properties, ...replicaNotices(transactions)] as unknown as readonly Property<KafkaClusterState>[]
 }

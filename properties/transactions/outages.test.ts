@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Logs } from "../../src/model/transactions/logs.ts"
+import type { TransactionLogs } from "../../src/model/transactions/logs.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import { oneLog } from "../../src/model/transactions/one-log/logs.ts"
 import { oneLogTransactions } from "../../src/model/transactions/one-log/model.ts"
@@ -8,7 +8,7 @@ import { transactionProperties } from "./index.ts"
 
 /** The liveness properties that are violated if a run ends here, while one partition rejects writes. */
 function violated({ state }: TransactionRun, unavailable: string, rules: object = {}): readonly string[] {
-  const logs: Logs = { ...oneLog, takesWrites: (_state, _broker, partition) => partition !== unavailable }
+  const logs: TransactionLogs = { ...oneLog, takesWrites: (_state, _broker, partition) => partition !== unavailable }
   return transactionProperties({ ...oneLogTransactions(oneLogConfig.parse({ transactions: rules })), logs })
     .filter((property) => property.kind === "afterHealing" && property.broken(state) !== null)
     .map(({ name }) => name)

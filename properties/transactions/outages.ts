@@ -1,22 +1,30 @@
 import type { PartitionName } from "../../src/model/broker/ids.ts"
 import { preparedResult } from "../../src/model/transactions/coordinator/decision.ts"
-import { type TransactionalId, type TransactionState, transactionLog } from "../../src/model/transactions/entries.ts"
-import type { Placed } from "../../src/model/transactions/partition/stable-offset.ts"
+import { type TransactionalId, type TransactionMetadata, transactionLog } from "../../src/model/transactions/entries.ts"
+import type { LoggedWrite } from "../../src/model/transactions/partition/stable-offset.ts"
 import type { ProducerNumber } from "../../src/model/transactions/requests.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import { idOf, producerCall, type Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import { idOf, producerCall, type TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { latestLeader } from "./leaders.ts"
 
 /* An unavailable partition exempts only what waits for it. The properties of replication say when it must be available. */
 
 /** Whether a partition has a leader that accepts writes with acks=all. */
-export function isWritable(transactions: Transactions, state: Transactional, partition: PartitionName): boolean {
+export function isWritable(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  partition: PartitionName,
+): boolean {
   const leader = latestLeader(transactions, state, partition)
   return leader !== undefined && transactions.logs.takesWrites(state, leader, partition)
 }
 
 /** Whether transactions can use a partition: it and the coordinator's log are writable, and their leaders are connected. */
-export function isAvailable(transactions: Transactions, state: Transactional, partition: PartitionName): boolean {
+export function isAvailable(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  partition: PartitionName,
+): boolean {
   const { logs } = transactions
   const coordinator = latestLeader(transactions, state, transactionLog)
   const leader = latestLeader(transactions, state, partition)
@@ -29,14 +37,18 @@ export function isAvailable(transactions: Transactions, state: Transactional, pa
   )
 }
 
-const stateOf = (transactions: Transactions, state: Transactional, id: TransactionalId): TransactionState | undefined =>
+const stateOf = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  id: TransactionalId,
+): TransactionMetadata | undefined =>
   state.coordinators[latestLeader(transactions, state, transactionLog) ?? 0]?.ids[id]?.state
 
 /** Whether a producer has a call that has not returned. */
-export const isWaiting = (state: Transactional, producer: ProducerNumber): boolean =>
+export const isWaiting = (state: TransactionalState, producer: ProducerNumber): boolean =>
   ["initialising", "inTransaction"].includes(state.producers[producer]?.status ?? "")
 
-function hasBlockedWrite(transactions: Transactions, state: Transactional, producer: ProducerNumber): boolean {
+function hasBlockedWrite(transactions: TransactionSetup, state: TransactionalState, producer: ProducerNumber): boolean {
   const request = state.calls[producerCall(producer)]?.request
   return (
     request?.kind === "Produce" && isWaiting(state, producer) && !isAvailable(transactions, state, request.partition)
@@ -44,7 +56,11 @@ function hasBlockedWrite(transactions: Transactions, state: Transactional, produ
 }
 
 /** Whether a decided transaction needs a marker in an unavailable partition. The coordinator must skip a deleted one. */
-export function hasBlockedMarker(transactions: Transactions, state: Transactional, id: TransactionalId): boolean {
+export function hasBlockedMarker(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  id: TransactionalId,
+): boolean {
   const known = stateOf(transactions, state, id)
   if (known === undefined || preparedResult(known) === null) return false
   const coordinator = latestLeader(transactions, state, transactionLog) ?? 0
@@ -55,12 +71,16 @@ export function hasBlockedMarker(transactions: Transactions, state: Transactiona
 }
 
 /** Whether a transaction stays open because its producer writes to an unavailable partition. */
-export const staysOngoing = (transactions: Transactions, state: Transactional, id: TransactionalId): boolean =>
+export const staysOngoing = (transactions: TransactionSetup, state: TransactionalState, id: TransactionalId): boolean =>
   stateOf(transactions, state, id)?.status === "Ongoing" &&
   transactions.producers.some((one) => idOf(transactions, one) === id && hasBlockedWrite(transactions, state, one))
 
 /** Whether a write belongs to such a transaction, and so holds back the last stable offset of its partition. */
-export const staysOpen = (transactions: Transactions, state: Transactional, { written, closed }: Placed): boolean =>
+export const staysOpen = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  { written, closed }: LoggedWrite,
+): boolean =>
   closed === null &&
   transactions.ids.some(
     (id) =>
@@ -68,7 +88,11 @@ export const staysOpen = (transactions: Transactions, state: Transactional, { wr
   )
 
 /** Whether a producer waits for an unavailable partition, directly or through its coordinator. */
-export const isBlocked = (transactions: Transactions, state: Transactional, producer: ProducerNumber): boolean =>
+export const isBlocked = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  producer: ProducerNumber,
+): boolean =>
   isWaiting(state, producer) &&
   (!isAvailable(transactions, state, transactionLog) ||
     hasBlockedWrite(transactions, state, producer) ||

@@ -1,32 +1,32 @@
 import { afterHealing, alwaysForEach, type Property } from "../../src/engine/index.ts"
 import type { PartitionName } from "../../src/model/broker/ids.ts"
-import type { Begun } from "../../src/model/transactions/history.ts"
-import { type Placed, visibleWrites, writesIn } from "../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
-import { committedWrites, latestLog, visibleIn } from "./leaders.ts"
+import type { BegunTransaction } from "../../src/model/transactions/history.ts"
+import { type LoggedWrite, listWrites, visibleWrites } from "../../src/model/transactions/partition/stable-offset.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
+import { committedWrites, latestLog, listVisibleWrites } from "./leaders.ts"
 import { isAvailable, staysOpen } from "./outages.ts"
 
 /** The transactions that have a write with a committed abort marker in a partition. */
-export const abortedIn = (
-  transactions: Transactions,
-  state: Transactional,
+export const listAborted = (
+  transactions: TransactionSetup,
+  state: TransactionalState,
   partition: PartitionName,
 ): readonly number[] =>
   committedWrites(transactions, state, partition)
     .filter(({ closed }) => closed?.result === "abort")
     .map(({ written }) => written.transaction)
 
-export const oneOutcome = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const oneOutcome = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "one-outcome",
     says: "No transaction has both a readable record and an aborted one",
     cites: ["transactions.markers"],
     each: () => transactions.partitions,
     broken(state, partition) {
-      for (const transaction of abortedIn(transactions, state, partition)) {
+      for (const transaction of listAborted(transactions, state, partition)) {
         const visible = transactions.partitions.find((other) =>
-          visibleIn(transactions, state, other).some(({ written }) => written.transaction === transaction),
+          listVisibleWrites(transactions, state, other).some(({ written }) => written.transaction === transaction),
         )
         if (visible !== undefined) return { transaction, visibleIn: visible, abortedIn: partition }
       }
@@ -34,15 +34,15 @@ export const oneOutcome = (transactions: Transactions): Property<Transactional> 
     },
   })
 
-export const onlyCommittedIsVisible = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const onlyCommittedIsVisible = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "only-committed-is-visible",
     says: "Consumers can read a record only if its application asked to commit that record's transaction",
     cites: ["transactions.read-committed", "transactions.last-stable-offset"],
     each: () => transactions.partitions,
     broken(state, partition) {
       const found = [
-        ...visibleIn(transactions, state, partition).map(({ offset, written }) => ({ offset, ...written })),
+        ...listVisibleWrites(transactions, state, partition).map(({ offset, written }) => ({ offset, ...written })),
         ...(state.history.fetched[partition]?.records ?? []),
       ].find(({ transaction }) => state.history.begun[transaction]?.called !== "commit")
       return found ? { transaction: found.transaction, partition, offset: found.offset } : null
@@ -56,9 +56,10 @@ interface Committed {
 }
 
 /** Whether the commit of a transaction has succeeded. */
-export const isAcknowledged = (begun: Begun | undefined): boolean => begun?.called === "commit" && begun.hasSucceeded
+export const isAcknowledged = (begun: BegunTransaction | undefined): boolean =>
+  begun?.called === "commit" && begun.hasSucceeded
 
-const committedTo = ({ history }: Transactional, partition: PartitionName): readonly Committed[] =>
+const listCommitted = ({ history }: TransactionalState, partition: PartitionName): readonly Committed[] =>
   Object.entries(history.begun)
     .filter(([, begun]) => isAcknowledged(begun))
     .map(([number, { writes }]) => ({
@@ -67,21 +68,21 @@ const committedTo = ({ history }: Transactional, partition: PartitionName): read
     }))
     .filter(({ values }) => values.length > 0)
 
-const valuesOf = (writes: readonly Placed[], transaction: number): readonly number[] =>
+const valuesOf = (writes: readonly LoggedWrite[], transaction: number): readonly number[] =>
   writes.filter(({ written }) => written.transaction === transaction).map(({ written }) => written.value)
 
-export const commitsSurvive = (transactions: Transactions): Property<Transactional> =>
-  alwaysForEach<Transactional, PartitionName>({
+export const commitsSurvive = (transactions: TransactionSetup): Property<TransactionalState> =>
+  alwaysForEach<TransactionalState, PartitionName>({
     name: "commits-survive",
     says: "If a commit has succeeded, each record of its transaction is in the log, and is never aborted",
     cites: ["transactions.end-txn", "transactions.markers", "transactions.failed-send"],
     each: () => transactions.partitions,
     broken(state, partition) {
-      const committed = committedTo(state, partition)
+      const committed = listCommitted(state, partition)
       if (committed.length === 0) return null
-      const aborted = abortedIn(transactions, state, partition)
+      const aborted = listAborted(transactions, state, partition)
       const entries = latestLog(transactions, state, partition)?.entries
-      const stored = entries && writesIn(entries)
+      const stored = entries && listWrites(entries)
       for (const { transaction, values } of committed) {
         if (aborted.includes(transaction)) return { what: "aborted", transaction, partition }
         if (stored && values.some((value) => !valuesOf(stored, transaction).includes(value)))
@@ -91,8 +92,8 @@ export const commitsSurvive = (transactions: Transactions): Property<Transaction
     },
   })
 
-export const commitsBecomeVisible = (transactions: Transactions): Property<Transactional> =>
-  afterHealing<Transactional>({
+export const commitsBecomeVisible = (transactions: TransactionSetup): Property<TransactionalState> =>
+  afterHealing<TransactionalState>({
     name: "commits-become-visible",
     says: "Once faults stop, consumers read each record of a successful commit exactly once, in the order sent",
     cites: ["transactions.markers", "transactions.producer-state"],
@@ -100,9 +101,9 @@ export const commitsBecomeVisible = (transactions: Transactions): Property<Trans
       for (const partition of transactions.dataPartitions) {
         const log = latestLog(transactions, state, partition)
         if (log === null || !isAvailable(transactions, state, partition)) continue
-        const isHeldBack = writesIn(log.entries).some((write) => staysOpen(transactions, state, write))
+        const isHeldBack = listWrites(log.entries).some((write) => staysOpen(transactions, state, write))
         const visible = visibleWrites(transactions.rules, log, isHeldBack ? log.highWatermark : undefined)
-        for (const { transaction, values } of committedTo(state, partition)) {
+        for (const { transaction, values } of listCommitted(state, partition)) {
           const read = valuesOf(visible, transaction)
           if (read.join() !== values.join()) return { transaction, partition, sent: values, read }
         }

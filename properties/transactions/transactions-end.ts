@@ -1,25 +1,27 @@
 import { afterHealing, type Property, type Where } from "../../src/engine/index.ts"
 import { isBusy } from "../../src/model/transactions/coordinator/decision.ts"
 import { transactionLog } from "../../src/model/transactions/entries.ts"
-import { writesIn } from "../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import { listWrites } from "../../src/model/transactions/partition/stable-offset.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 import { latestLeader, latestLog } from "./leaders.ts"
 import { hasBlockedMarker, isAvailable, isBlocked, isWaiting, staysOngoing, staysOpen } from "./outages.ts"
 
-export const transactionsEnd = (transactions: Transactions): Property<Transactional> =>
-  afterHealing<Transactional>({
+export const transactionsEnd = (transactions: TransactionSetup): Property<TransactionalState> =>
+  afterHealing<TransactionalState>({
     name: "transactions-end",
     says: "Once faults stop, every transaction ends, every producer gets its response, and each last stable offset reaches the high watermark",
     cites: ["transactions.markers", "transactions.timeout", "transactions.load"],
     broken: (state) =>
       isAvailable(transactions, state, transactionLog)
-        ? (unfinishedId(transactions, state) ?? hanging(transactions, state) ?? waitingProducer(transactions, state))
+        ? (findUnfinishedId(transactions, state) ??
+          findHangingTransaction(transactions, state) ??
+          findWaitingProducer(transactions, state))
         : null,
   })
 
 /** An id for which no new producer can start. */
-function unfinishedId(transactions: Transactions, state: Transactional): Where | null {
+function findUnfinishedId(transactions: TransactionSetup, state: TransactionalState): Where | null {
   const coordinator = state.coordinators[latestLeader(transactions, state, transactionLog) ?? 0]
   if (!coordinator) return { what: "no coordinator" }
   const found = Object.entries(coordinator.ids).find(
@@ -32,12 +34,12 @@ function unfinishedId(transactions: Transactions, state: Transactional): Where |
 }
 
 /** A partition in which consumers with read_committed cannot read on. */
-function hanging(transactions: Transactions, state: Transactional): Where | null {
+function findHangingTransaction(transactions: TransactionSetup, state: TransactionalState): Where | null {
   for (const partition of transactions.partitions) {
     const log = latestLog(transactions, state, partition)
     const open =
       log &&
-      writesIn(log.entries, log.highWatermark).find(
+      listWrites(log.entries, log.highWatermark).find(
         (write) => write.closed === null && !staysOpen(transactions, state, write),
       )
     if (open && isAvailable(transactions, state, partition))
@@ -46,7 +48,7 @@ function hanging(transactions: Transactions, state: Transactional): Where | null
   return null
 }
 
-function waitingProducer(transactions: Transactions, state: Transactional): Where | null {
+function findWaitingProducer(transactions: TransactionSetup, state: TransactionalState): Where | null {
   const producer = transactions.producers.find((one) => isWaiting(state, one) && !isBlocked(transactions, state, one))
   return producer === undefined ? null : { what: "a waiting producer", producer }
 }

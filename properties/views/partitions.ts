@@ -1,6 +1,11 @@
 import { replicaName } from "../../src/model/broker/names.ts"
 import { QuorateError } from "../../src/support/errors.ts"
-import { type CommittedPartition, copyOf, type KafkaCluster, storedPartitions } from "../kafka/stored-partitions.ts"
+import {
+  type CommittedPartition,
+  type KafkaClusterState,
+  replicaOf,
+  storedPartitions,
+} from "../kafka/stored-partitions.ts"
 
 /** A record at its offset. Producers number their records from 1, so `value` identifies one. */
 export interface RecordView {
@@ -18,25 +23,25 @@ export interface LogView {
 }
 
 /** All brokers, also those that are not added yet or have been removed. */
-export const brokersOf = ({ brokers }: KafkaCluster): readonly { readonly id: number; readonly isUp: boolean }[] =>
+export const brokersOf = ({ brokers }: KafkaClusterState): readonly { readonly id: number; readonly isUp: boolean }[] =>
   Object.entries(brokers).map(([id, { status }]) => ({ id: Number(id), isUp: status === "up" }))
 
 /** The names of the partitions that exist, such as `orders-0`. Topics that are being deleted are left out. */
-export const partitionsOf = (state: KafkaCluster): readonly string[] =>
+export const partitionsOf = (state: KafkaClusterState): readonly string[] =>
   storedPartitions(state).flatMap(({ partition, isBeingDeleted }) => (isBeingDeleted ? [] : partition))
 
 /** The leader in the committed metadata, or null. That broker may be down, or may not know yet. */
-export const leaderOf = (state: KafkaCluster, partition: string): number | null =>
+export const leaderOf = (state: KafkaClusterState, partition: string): number | null =>
   findPartition(state, partition)?.leader ?? null
 
 /** The ISR in the committed metadata. */
-export const isrOf = (state: KafkaCluster, partition: string): readonly number[] =>
+export const isrOf = (state: KafkaClusterState, partition: string): readonly number[] =>
   findPartition(state, partition)?.isr ?? []
 
 /** A broker's log, also while the broker is down. It is empty if the broker has no replica. */
-export function logOf(state: KafkaCluster, partition: string, broker: number): LogView {
+export function logOf(state: KafkaClusterState, partition: string, broker: number): LogView {
   const stored = findPartition(state, partition)
-  const replica = stored && copyOf(state, stored, broker)
+  const replica = stored && replicaOf(state, stored, broker)
   if (!replica && state.brokers[broker] === undefined)
     throw new QuorateError(
       "USAGE",
@@ -50,7 +55,7 @@ export function logOf(state: KafkaCluster, partition: string, broker: number): L
 }
 
 /** The records that were acknowledged with acks=all, without those that were deleted on purpose since. */
-export function acknowledgedRecords(state: KafkaCluster, partition: string): readonly RecordView[] {
+export function acknowledgedRecords(state: KafkaClusterState, partition: string): readonly RecordView[] {
   const stored = findPartition(state, partition)
   if (stored === undefined || stored.isBeingDeleted) return []
   const deletedBelow = state.history.deletedBelow[`${stored.topicId}/${partition}`] ?? 0
@@ -60,7 +65,7 @@ export function acknowledgedRecords(state: KafkaCluster, partition: string): rea
 }
 
 /** Throws for a partition that can never exist, because a property about it would always hold. */
-function findPartition(state: KafkaCluster, name: string): CommittedPartition | undefined {
+function findPartition(state: KafkaClusterState, name: string): CommittedPartition | undefined {
   const stored = storedPartitions(state).find(({ partition }) => partition === name)
   if (stored !== undefined || state.replicas[replicaName(1, name as CommittedPartition["partition"])] !== undefined)
     return stored

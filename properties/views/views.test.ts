@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { always, exhaustive, explore, type Model, replay } from "../../src/engine/index.ts"
 import { defineScenario } from "../../src/index.ts"
 import { oneRecord } from "../../test/library-scenario.ts"
-import type { KafkaCluster } from "../kafka/stored-partitions.ts"
+import type { KafkaClusterState } from "../kafka/stored-partitions.ts"
 import { acknowledgedRecords, brokersOf, isrOf, leaderOf, logOf, partitionsOf } from "./partitions.ts"
 import { quorumLogOf, sessionsOf, votesOf } from "./quorum.ts"
 
@@ -16,7 +16,7 @@ function reach<S extends object>(model: Model<S>, isReached: (state: S) => boole
 }
 
 test.each(["kraft", "cluster"] as const)("the partitions and sessions of %s", (name) => {
-  const model: Model<KafkaCluster> = defineScenario({ ...oneRecord, model: name }).model as never
+  const model: Model<KafkaClusterState> = defineScenario({ ...oneRecord, model: name }).model as never
   const state = reach(model, (one) =>
     partitionsOf(one).some(
       (partition) =>

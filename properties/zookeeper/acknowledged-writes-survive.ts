@@ -1,7 +1,7 @@
 import type { Where } from "../../src/engine/index.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
-import { areEnough, epochOf, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { hasOrWrites, isBesideCommits, newlyCommitted } from "./committed.ts"
+import { epochOf, includesQuorum, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { hasOrWrites, leavesCommitsUnchanged, listNewlyCommitted } from "./committed.ts"
 
 /**
  * The documentation of ZooKeeper calls this reliability. A leader of an earlier epoch that has not noticed its
@@ -18,11 +18,11 @@ export const acknowledgedWritesSurvive = alwaysNext<ZooKeeperState>({
     "quorum.intersection",
   ],
   broken: (before, after) => {
-    if (isBesideCommits(before, after) && before.peers === after.peers) return null
-    for (const { zxid, holders } of newlyCommitted(before, after))
-      if (!areEnough(after.servers, "majority", (id) => holders.includes(id)))
+    if (leavesCommitsUnchanged(before, after) && before.peers === after.peers) return null
+    for (const { zxid, holders } of listNewlyCommitted(before, after))
+      if (!includesQuorum(after.servers, "majority", (id) => holders.includes(id)))
         return { what: "not on a majority", zxid, holders: holders.length }
-    return leaderWithoutWrite(before, after)
+    return findLeaderWithoutWrite(before, after)
   },
 })
 
@@ -30,10 +30,10 @@ export const acknowledgedWritesSurvive = alwaysNext<ZooKeeperState>({
 export const writesSurviveWithAnyQuorum: typeof acknowledgedWritesSurvive = {
   ...acknowledgedWritesSurvive,
   says: "Every later leader has every acknowledged write",
-  broken: leaderWithoutWrite,
+  broken: findLeaderWithoutWrite,
 }
 
-function leaderWithoutWrite(before: ZooKeeperState, after: ZooKeeperState): Where | null {
+function findLeaderWithoutWrite(before: ZooKeeperState, after: ZooKeeperState): Where | null {
   for (const [id, server] of Object.entries(after.servers)) {
     if (!server.up || !leads(before, after, Number(id))) continue
     for (const zxid of [after.history.zkCompacted, ...after.history.zkCommitted])

@@ -4,7 +4,7 @@ import { modelRun } from "../../src/engine/index.ts"
 import { zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { verdictOn } from "../../test/generated/judge-quickly.ts"
 import { runs, some } from "../../test/thorough.ts"
-import { clientHistory } from "./client-history.ts"
+import { buildClientHistory } from "./client-history.ts"
 
 interface Given {
   readonly servers?: number
@@ -23,7 +23,7 @@ function* histories({ budgets = {}, ...given }: Given, numRuns: number) {
   const run = modelRun(model, [], { depth: 200 })
   // One run at a time, since a search for a violation ends early.
   for (let seed = 1; seed <= numRuns; seed += 1)
-    for (const { steps } of fc.sample(run, { seed, numRuns: 1 })) yield clientHistory(model, steps)
+    for (const { steps } of fc.sample(run, { seed, numRuns: 1 })) yield buildClientHistory(model, steps)
 }
 
 test.each(["atomic", "zab", "server"])("clients see nothing impossible of an ensemble with grain %s", (grain) => {

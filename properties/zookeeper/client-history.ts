@@ -2,8 +2,8 @@ import { applyStep, initialState, type Model, type Step } from "../../src/engine
 import {
   counterOf,
   epochOf,
-  type Operation,
-  type Result,
+  type ZkOperation,
+  type ZkResult,
   type ZooKeeperState,
   type Zxid,
 } from "../../src/model/zookeeper/index.ts"
@@ -18,20 +18,20 @@ export const clientHistoryHeader: Event = {
 }
 
 /** What the clients of an ensemble see of a run, as a history that `judgeHistory` reads. */
-export function clientHistory(model: Model<ZooKeeperState>, steps: readonly Step[]): readonly Event[] {
+export function buildClientHistory(model: Model<ZooKeeperState>, steps: readonly Step[]): readonly Event[] {
   const events = [clientHistoryHeader]
   let state = initialState(model)
   for (const step of steps) {
     const after = applyStep(model, state, step)
     if (after === undefined) continue
-    events.push(...clientEvents(state, step, after))
+    events.push(...listClientEvents(state, step, after))
     state = after
   }
   return events
 }
 
 /** What the client of a step sees of it. Servers work unseen. */
-export function clientEvents(
+export function listClientEvents(
   before: ZooKeeperState,
   { action, choice }: Step,
   after: ZooKeeperState,
@@ -42,14 +42,14 @@ export function clientEvents(
   if (action === "ClientConnects") return was.session === null ? [{ process, type: "invoke", f: "connect" }] : []
   if (action === "ClientDisconnects")
     return was.phase === "connected" ? [{ process, type: "event", f: "disconnected" }] : []
-  if (action === "ClientReceives") return received(before, process)
+  if (action === "ClientReceives") return listReceivedEvents(before, process)
   const message = after.zkChannels[`${process}>zk${was.server}`]?.at(-1)
   return message?.kind === "Request"
-    ? message.operations.map((one) => ({ process, type: "invoke", ...request(one) }))
+    ? message.operations.map((one) => ({ process, type: "invoke", ...toRequestEvent(one) }))
     : []
 }
 
-function received({ zkClients, zkChannels }: ZooKeeperState, process: string): readonly Event[] {
+function listReceivedEvents({ zkClients, zkChannels }: ZooKeeperState, process: string): readonly Event[] {
   const client = zkClients[process]
   const message = zkChannels[`zk${client?.server}>${process}`]?.[0]
   switch (message?.kind) {
@@ -64,12 +64,12 @@ function received({ zkClients, zkChannels }: ZooKeeperState, process: string): r
     case "Expired":
       return [{ process, type: "event", f: "expired" }]
     case "Response": {
-      const requests = requested[client?.pending[0]?.purpose as string] ?? []
+      const requests = operationsByPurpose[client?.pending[0]?.purpose as string] ?? []
       return message.results.map((result, at) => ({
         process,
         f: requests[at],
-        ...answer(result),
-        ...(at === message.results.length - 1 && { zxid: realZxid(message.zxid) }),
+        ...toResponseEvent(result),
+        ...(at === message.results.length - 1 && { zxid: toRealZxid(message.zxid) }),
       }))
     }
     default:
@@ -78,7 +78,7 @@ function received({ zkClients, zkChannels }: ZooKeeperState, process: string): r
 }
 
 /** The operations that plain clients request together, by their purpose. */
-const requested: Readonly<Record<string, readonly string[]>> = {
+const operationsByPurpose: Readonly<Record<string, readonly string[]>> = {
   ClientWrites: ["set"],
   ClientReads: ["sync", "get"],
   ClientWatches: ["get", "children"],
@@ -88,7 +88,7 @@ const requested: Readonly<Record<string, readonly string[]>> = {
   lock: ["create", "get"],
 }
 
-function request(operation: Operation): Event {
+function toRequestEvent(operation: ZkOperation): Event {
   switch (operation.op) {
     case "setData":
       return { f: "set", path: operation.path, value: operation.data, version: operation.version }
@@ -108,7 +108,7 @@ function request(operation: Operation): Event {
   }
 }
 
-function answer(result: Result): Event {
+function toResponseEvent(result: ZkResult): Event {
   if (!result.ok) return { type: "fail", error: result.error }
   const { path, data, version, children } = result
   return {
@@ -121,4 +121,4 @@ function answer(result: Result): Event {
 }
 
 /** ZooKeeper has room for 2^32 transactions in an epoch, and the model for fewer. */
-const realZxid = (zxid: Zxid): number => epochOf(zxid) * 2 ** 32 + counterOf(zxid)
+const toRealZxid = (zxid: Zxid): number => epochOf(zxid) * 2 ** 32 + counterOf(zxid)

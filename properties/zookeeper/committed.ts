@@ -1,12 +1,12 @@
-import { holds, type Server, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
+import { holds, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 
 /** A transaction that a step has committed, and the servers that have it on disk after the step. */
-export interface NewlyCommitted {
+export interface CommittedTxn {
   readonly zxid: Zxid
   readonly holders: readonly number[]
 }
 
-export function newlyCommitted(before: ZooKeeperState, after: ZooKeeperState): readonly NewlyCommitted[] {
+export function listNewlyCommitted(before: ZooKeeperState, after: ZooKeeperState): readonly CommittedTxn[] {
   if (before.history.zkCommitted === after.history.zkCommitted) return []
   return after.history.zkCommitted
     .filter((zxid) => !before.history.zkCommitted.includes(zxid))
@@ -17,12 +17,12 @@ const holdersOf = ({ servers }: ZooKeeperState, zxid: Zxid): readonly number[] =
   Object.entries(servers).flatMap(([id, server]) => (holds(server, zxid) ? [Number(id)] : []))
 
 /** Whether a step has changed nothing that properties about committed transactions read. */
-export const isBesideCommits = (before: ZooKeeperState, after: ZooKeeperState): boolean =>
+export const leavesCommitsUnchanged = (before: ZooKeeperState, after: ZooKeeperState): boolean =>
   before.servers === after.servers && before.history.zkCommitted === after.history.zkCommitted
 
 /**
  * Whether a server has a transaction on disk, or its log thread is about to write it. In the second case the server may
  * have applied it already.
  */
-export const hasOrWrites = ({ peers }: ZooKeeperState, id: number, server: Server, zxid: Zxid): boolean =>
+export const hasOrWrites = ({ peers }: ZooKeeperState, id: number, server: ZkServer, zxid: Zxid): boolean =>
   holds(server, zxid) || (peers[id]?.logQueue.some((txn) => txn.zxid === zxid) ?? false)

@@ -1,6 +1,6 @@
 import { always, alwaysNext, type Where } from "../../src/engine/property.ts"
 import { linkName } from "../../src/model/network/state.ts"
-import { areEnough, serverProcess, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { includesQuorum, serverProcess, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 
 const packetsOn = ({ quorumChannels }: ZooKeeperState, from: number, to: number) =>
   quorumChannels[linkName(serverProcess(from), serverProcess(to))] ?? []
@@ -38,13 +38,13 @@ export const epochsBeginWithAMajority = alwaysNext<ZooKeeperState>({
       const was = before.peers[leader]
       const is = after.peers[leader]
       if (was?.state !== "leading" || was.phase !== "discovery" || is?.state !== "leading") continue
-      const longer = longerHistory(before, after, leader)
+      const longer = findLongerHistory(before, after, leader)
       if (longer !== null) return longer
       const hasPromised = (id: number): boolean => id === leader || is.learners[id]?.hasPromised === true
       const isConnected = (id: number): boolean => id === leader || is.learners[id] !== undefined
-      if (is.proposedEpoch !== was.proposedEpoch && !areEnough(after.servers, "majority", isConnected))
+      if (is.proposedEpoch !== was.proposedEpoch && !includesQuorum(after.servers, "majority", isConnected))
         return { leader }
-      if (is.phase === "synchronisation" && !areEnough(after.servers, "majority", hasPromised)) return { leader }
+      if (is.phase === "synchronisation" && !includesQuorum(after.servers, "majority", hasPromised)) return { leader }
     }
     return null
   },
@@ -66,7 +66,7 @@ export const acknowledgedEpochsAreStored = always<ZooKeeperState>({
 })
 
 /** A learner whose promise a leader has just counted, although that promise names a longer history. */
-function longerHistory(before: ZooKeeperState, after: ZooKeeperState, leader: number): Where | null {
+function findLongerHistory(before: ZooKeeperState, after: ZooKeeperState, leader: number): Where | null {
   const { currentEpoch = 0, lastProcessed = 0 } = before.servers[leader] ?? {}
   for (const [id, { hasPromised }] of Object.entries(after.peers[leader]?.learners ?? {})) {
     const learner = Number(id)

@@ -1,5 +1,5 @@
 import { always } from "../../src/engine/property.ts"
-import { epochOf, type Server, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
+import { epochOf, type ZkServer, type ZooKeeperState, type Zxid } from "../../src/model/zookeeper/index.ts"
 
 /**
  * A serving follower is compared with the committed transactions, which include the leader's history from the start of
@@ -16,7 +16,7 @@ export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
   ],
   broken: (state) => {
     for (const [id, server] of Object.entries(state.servers)) {
-      const isDecided = decidedFor(state, Number(id), server)
+      const isDecided = createHistoryTest(state, Number(id), server)
       if (isDecided === null) continue
       for (const { zxid } of server.log)
         if (zxid > state.history.zkCompacted && epochOf(zxid) < server.currentEpoch && !isDecided(zxid))
@@ -30,7 +30,7 @@ export const followersHaveTheirLeadersHistory = always<ZooKeeperState>({
  * Returns a function that tells whether a transaction is in the history that the server has taken over, or null if it
  * has taken over none yet.
  */
-function decidedFor({ peers, servers, history }: ZooKeeperState, id: number, server: Server) {
+function createHistoryTest({ peers, servers, history }: ZooKeeperState, id: number, server: ZkServer) {
   if (!server.up) return null
   if (server.role !== "looking") return (zxid: Zxid) => history.zkCommitted.includes(zxid)
   const peer = peers[id]

@@ -1,9 +1,9 @@
 import { sometimes } from "../../src/engine/property.ts"
 import {
-  areEnough,
+  includesQuorum,
   isServing,
   leaderServer,
-  type Server,
+  type ZkServer,
   type ZooKeeperState,
 } from "../../src/model/zookeeper/index.ts"
 
@@ -28,7 +28,7 @@ export const anElectionIsRefused = sometimes<ZooKeeperState>({
   reached: (before, after) => {
     if (before.servers === after.servers) return false
     const up = Object.values(after.servers).filter((server) => server.up)
-    const isTooFew = up.length > 0 && !areEnough(after.servers, "majority", (id) => after.servers[id]?.up === true)
+    const isTooFew = up.length > 0 && !includesQuorum(after.servers, "majority", (id) => after.servers[id]?.up === true)
     return isTooFew && !up.some(isServing)
   },
 })
@@ -64,7 +64,7 @@ export const anOldLeaderLingers = sometimes<ZooKeeperState>({
   },
 })
 
-function leadsAQuorum({ peers }: ZooKeeperState, id: number, { up, role }: Server): boolean {
+function leadsAQuorum({ peers }: ZooKeeperState, id: number, { up, role }: ZkServer): boolean {
   const peer = peers[id]
   return up && (role === "leading" || (peer?.state === "leading" && peer.phase !== "discovery"))
 }

@@ -67,7 +67,7 @@ const withAnyQuorum = zooKeeperProperties.map(
 )
 
 /** The same, with more properties and goals for the finer levels of detail. */
-export const zooKeeperPropertiesOf = (
+export const createZooKeeperProperties = (
   { grain }: Pick<ZooKeeperBehaviour, "grain">,
   rules?: Rules,
 ): readonly Property<ZooKeeperState>[] => [

@@ -1,7 +1,7 @@
 import { sameData } from "../../src/engine/data.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
-import { areEnough, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { notificationReceivedIn } from "./received-notification.ts"
+import { includesQuorum, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { findReceivedNotification } from "./received-notification.ts"
 
 /**
  * If an election continues although all votes are in, the server stays out of its ensemble until another message
@@ -15,15 +15,18 @@ export const leadersAreJoinedWhenHeard = alwaysNext<ZooKeeperState>({
   cites: ["zookeeper.established-leader", "zookeeper.election-end"],
   broken: (before, after, step) => {
     if (before.peers === after.peers) return null
-    const told = notificationReceivedIn(before, step)
-    if (told === null || told.state !== "leading" || told.vote.leader !== told.from) return null
-    const was = before.peers[told.to]
-    const is = after.peers[told.to]
+    const notification = findReceivedNotification(before, step)
+    if (notification === null || notification.state !== "leading" || notification.vote.leader !== notification.from)
+      return null
+    const was = before.peers[notification.to]
+    const is = after.peers[notification.to]
     if (was?.state !== "looking" || is?.state !== "looking" || was.election.isDecided) return null
     const { round, received } = is.election
-    if (told.round !== round) return null
-    const isFor = (id: number): boolean => id === told.from || isSame(received[id], told)
-    return areEnough(after.servers, "majority", isFor) ? { server: told.to, leader: told.from, round } : null
+    if (notification.round !== round) return null
+    const isFor = (id: number): boolean => id === notification.from || isSame(received[id], notification)
+    return includesQuorum(after.servers, "majority", isFor)
+      ? { server: notification.to, leader: notification.from, round }
+      : null
   },
 })
 

@@ -1,7 +1,7 @@
 import type { Step } from "../../src/engine/model.ts"
 import { alwaysNext } from "../../src/engine/property.ts"
-import { areEnough, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { notificationReceivedIn } from "./received-notification.ts"
+import { includesQuorum, type ReceivedVote, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { findReceivedNotification } from "./received-notification.ts"
 
 /**
  * This covers elections by notifications. Synchronisation is safe whoever leads, so this property is not about data: a
@@ -18,29 +18,29 @@ export const leadersAreVotedFor = alwaysNext<ZooKeeperState>({
     "zookeeper.election-rounds",
   ],
   broken: (before, after, step) => {
-    if (before.peers === after.peers || isOracles(step)) return null
+    if (before.peers === after.peers || isOracleElection(step)) return null
     for (const [key, { state, election }] of Object.entries(after.peers)) {
       const leader = Number(key)
       const earlier = before.peers[leader]
       if (state !== "leading" || earlier?.state !== "looking") continue
       if (election.round < earlier.election.round) return { what: "back", leader, round: election.round }
-      const votes = heardBy(before, leader, step).filter(([, { vote }]) => vote.leader === leader)
+      const votes = listReceivedVotes(before, leader, step).filter(([, { vote }]) => vote.leader === leader)
       const voters = new Set(votes.map(([from]) => from))
-      if (!areEnough(after.servers, "majority", (id) => voters.has(id)))
+      if (!includesQuorum(after.servers, "majority", (id) => voters.has(id)))
         return { what: "a minority", leader, round: election.round, voters: voters.size }
     }
     return null
   },
 })
 
-const isOracles = ({ action }: Step): boolean => action === "ElectZooKeeperLeader"
+const isOracleElection = ({ action }: Step): boolean => action === "ElectZooKeeperLeader"
 
 /** Every vote that a server knows after a step, including the one that it receives in this step. */
-function heardBy(before: ZooKeeperState, id: number, step: Step): (readonly [from: number, ReceivedVote])[] {
+function listReceivedVotes(before: ZooKeeperState, id: number, step: Step): (readonly [from: number, ReceivedVote])[] {
   const { received, outOfElection } = before.peers[id]?.election ?? { received: {}, outOfElection: {} }
   const heard = [...Object.entries(received), ...Object.entries(outOfElection)].map(
     ([from, one]) => [Number(from), one] as const,
   )
-  const told = notificationReceivedIn(before, step)
-  return told?.to === id ? [...heard, [told.from, told]] : heard
+  const notification = findReceivedNotification(before, step)
+  return notification?.to === id ? [...heard, [notification.from, notification]] : heard
 }

@@ -1,6 +1,6 @@
 import { alwaysNext, type Where } from "../../src/engine/property.ts"
-import { areEnough, ensembleSize, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
-import { isBesideCommits, newlyCommitted } from "./committed.ts"
+import { ensembleSize, includesQuorum, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { leavesCommitsUnchanged, listNewlyCommitted } from "./committed.ts"
 
 /**
  * With `grain: atomic`, a single step shows whether an epoch has a second leader, and no record of earlier leaders is
@@ -19,8 +19,8 @@ export const noSplitBrainInZooKeeper = alwaysNext<ZooKeeperState>({
     "quorum.hierarchical",
   ],
   broken: (before, after) => {
-    if (isBesideCommits(before, after)) return null
-    return badElection(before, after, isMajority) ?? badCommit(before, after)
+    if (leavesCommitsUnchanged(before, after)) return null
+    return checkElections(before, after, isMajority) ?? checkCommits(before, after)
   },
 })
 
@@ -28,15 +28,15 @@ export const noSplitBrainInZooKeeper = alwaysNext<ZooKeeperState>({
 export const noSplitBrainWithAnyQuorum: typeof noSplitBrainInZooKeeper = {
   ...noSplitBrainInZooKeeper,
   says: "Each ZooKeeper epoch has at most one leader",
-  broken: (before, after) => badElection(before, after, () => true),
+  broken: (before, after) => checkElections(before, after, () => true),
 }
 
-function badElection(before: ZooKeeperState, after: ZooKeeperState, isQuorum: typeof isMajority): Where | null {
+function checkElections(before: ZooKeeperState, after: ZooKeeperState, isQuorum: typeof isMajority): Where | null {
   for (const [key, server] of Object.entries(after.servers)) {
     const id = Number(key)
     if (server.role !== "leading" || before.servers[id]?.role === "leading") continue
     const epoch = server.currentEpoch
-    const rival = rivalOf(before, after, id, epoch)
+    const rival = findRivalLeader(before, after, id, epoch)
     if (rival !== undefined) return { what: "two leaders in an epoch", leader: id, epoch, rival }
     const voters = [id, ...followersOf(after, id)]
     if (!isQuorum(after, voters)) return { what: "a minority elects", leader: id, voters: voters.length }
@@ -48,7 +48,12 @@ function badElection(before: ZooKeeperState, after: ZooKeeperState, isQuorum: ty
  * Another leader of the epoch. With `grain: zab` and `grain: server` the history records it. With `grain: atomic` it is
  * a server that had already accepted the epoch.
  */
-function rivalOf(before: ZooKeeperState, after: ZooKeeperState, leader: number, epoch: number): number | undefined {
+function findRivalLeader(
+  before: ZooKeeperState,
+  after: ZooKeeperState,
+  leader: number,
+  epoch: number,
+): number | undefined {
   if (after.peers[leader] !== undefined) return after.history.quorum.leaders[epoch]?.find((other) => other !== leader)
   const rival = Object.entries(before.servers).find(([, { acceptedEpoch }]) => acceptedEpoch >= epoch)
   return rival === undefined ? undefined : Number(rival[0])
@@ -69,8 +74,8 @@ function followersOf({ servers, peers }: ZooKeeperState, leader: number): readon
     .filter((id) => id <= size && made(id))
 }
 
-function badCommit(before: ZooKeeperState, after: ZooKeeperState): Where | null {
-  for (const { zxid, holders } of newlyCommitted(before, after))
+function checkCommits(before: ZooKeeperState, after: ZooKeeperState): Where | null {
+  for (const { zxid, holders } of listNewlyCommitted(before, after))
     if (!isMajority(after, holders)) return { what: "a minority commits", zxid, holders: holders.length }
   return null
 }
@@ -78,7 +83,7 @@ function badCommit(before: ZooKeeperState, after: ZooKeeperState): Where | null 
 /** Where all votes are equal, the property counts them independently. With the model's arithmetic it would share its bugs. */
 function isMajority({ servers }: ZooKeeperState, some: readonly number[]): boolean {
   if (servers[1]?.seat !== undefined || servers[1]?.members !== undefined)
-    return areEnough(servers, "majority", (id) => some.includes(id))
+    return includesQuorum(servers, "majority", (id) => some.includes(id))
   const size = ensembleSize(servers)
   return 2 * new Set(some.filter((id) => id <= size)).size > size
 }

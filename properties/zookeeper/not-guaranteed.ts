@@ -1,8 +1,8 @@
 import { always, type Property, whileFaultsStay } from "../../src/engine/property.ts"
 import { connected } from "../../src/model/network/channels.ts"
 import {
-  areEnough,
   ensembleSize,
+  includesQuorum,
   isServing,
   leaderServer,
   serverProcess,
@@ -54,7 +54,7 @@ const oneClientHoldsTheLock = always<ZooKeeperState>({
 /** Whether some voters that run are connected to one another and make a quorum. */
 function hasMajority(state: ZooKeeperState, members: readonly number[] = []): boolean {
   const { servers, links } = state
-  if (areEnough(servers, "majority", (id) => members.includes(id))) return true
+  if (includesQuorum(servers, "majority", (id) => members.includes(id))) return true
   for (let id = (members.at(-1) ?? 0) + 1; id <= ensembleSize(servers); id += 1) {
     const joins = members.every((other) => connected(links, serverProcess(id), serverProcess(other)))
     if (servers[id]?.up && joins && hasMajority(state, [...members, id])) return true

@@ -4,9 +4,9 @@ import { always } from "../../src/engine/property.ts"
 import { deliver, type PromptAction, withPrompt } from "../../src/model/network/prompt.ts"
 import {
   authoritativeTree,
-  type Ensemble,
+  defaultZooKeeperBehaviour,
+  type EnsembleSetup,
   packetActions,
-  soundBehaviour,
   threadActions,
   writeThroughLeader,
   type ZooKeeperBehaviour,
@@ -21,7 +21,7 @@ import {
  * is left. Tests compare the result with the arithmetic. Packets between servers arrive at once, so crashes happen
  * between elections and not during one.
  */
-export function toleratedBy(size: number, behaviour: ZooKeeperBehaviour = soundBehaviour): number {
+export function countToleratedCrashes(size: number, behaviour: ZooKeeperBehaviour = defaultZooKeeperBehaviour): number {
   let crashes = 0
   while (crashes < size && survives(size, behaviour, crashes + 1)) crashes += 1
   return crashes
@@ -35,14 +35,14 @@ function survives(size: number, zookeeper: ZooKeeperBehaviour, serverCrashes: nu
     .map((action): PromptAction<ZooKeeperState> => ({ action, carriers: null }))
   const left = withPrompt(actions, prompt).filter(({ kind }) => kind === "protocol" || kind === "fault")
   const ensemble = { servers: size, clients: [], behaviour: zookeeper }
-  return exhaustive({ ...rest, actions: left }, [restsCommitting(left, prompt, ensemble)]).verdict === "holds"
+  return exhaustive({ ...rest, actions: left }, [commitsOnceSettled(left, prompt, ensemble)]).verdict === "holds"
 }
 
 /** This checks states in which nothing more can happen. */
-const restsCommitting = (
+const commitsOnceSettled = (
   actions: Model<ZooKeeperState>["actions"],
   prompt: readonly PromptAction<ZooKeeperState>[],
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
 ) =>
   always<ZooKeeperState>({
     name: "rests-committing",
@@ -52,7 +52,11 @@ const restsCommitting = (
   })
 
 /** Whether a write is committed. */
-function commits(state: ZooKeeperState, prompt: readonly PromptAction<ZooKeeperState>[], ensemble: Ensemble): boolean {
+function commits(
+  state: ZooKeeperState,
+  prompt: readonly PromptAction<ZooKeeperState>[],
+  ensemble: EnsembleSetup,
+): boolean {
   const after = changed(state, (draft) => {
     writeThroughLeader(draft, ensemble, null, { op: "setData", path: "/", data: "written", version: -1 })
     deliver<ZooKeeperState>(draft, prompt)

@@ -8,9 +8,12 @@ export interface ReceivedNotification extends ReceivedVote {
 }
 
 /** The vote that a server receives in a step, or null. */
-export function notificationReceivedIn(before: ZooKeeperState, { action, choice }: Step): ReceivedNotification | null {
+export function findReceivedNotification(
+  before: ZooKeeperState,
+  { action, choice }: Step,
+): ReceivedNotification | null {
   if (action !== "HandleNotification") return null
   const { from, to } = choice as { readonly from: number; readonly to: number }
-  const told = before.electionChannels[`zk${from}>zk${to}`]?.[0]
-  return told?.vote == null ? null : { ...told, vote: told.vote, from, to }
+  const notification = before.electionChannels[`zk${from}>zk${to}`]?.[0]
+  return notification?.vote == null ? null : { ...notification, vote: notification.vote, from, to }
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
 import { isThorough } from "../../test/thorough.ts"
-import { type Comparison, compared } from "./refinement.ts"
+import { compareGrains, type GrainComparison } from "./refinement.ts"
 
 const noBudgets = { serverCrashes: 0, writes: 0 }
 
 /** Small bounds, within which every order of messages is searched. */
-const cases: readonly (readonly [what: string, Comparison])[] = [
+const cases: readonly (readonly [what: string, GrainComparison])[] = [
   ["a sync and a crash", { grain: "zab", given: { budgets: { ...noBudgets, serverCrashes: 1, reads: 1 } } }],
   [
     "a write, a watch and a leader given up",
@@ -22,7 +22,7 @@ describe("clients see nothing with a finer grain that they cannot see with grain
   test.each(isThorough ? cases : cases.filter(([what]) => what === "a write and a close"))(
     "%s",
     (_what, comparison) => {
-      const { excluded, pairs } = compared(comparison)
+      const { excluded, pairs } = compareGrains(comparison)
       expect(excluded).toBeNull()
       expect(pairs).toBeGreaterThan(2000)
     },
@@ -32,13 +32,13 @@ describe("clients see nothing with a finer grain that they cannot see with grain
 describe("with a wrong choice they do see something else", () => {
   test.runIf(isThorough)("an operation that runs after the end of its session", () => {
     const given = { budgets: { ...noBudgets, closes: 1 } }
-    const { excluded } = compared({ grain: "server", given, wrong: { closingSessions: "accepted" } })
+    const { excluded } = compareGrains({ grain: "server", given, wrong: { closingSessions: "accepted" } })
     expect(excluded?.at(-1)).toContain('"results":[{"ok":true},{"ok":true')
   })
 
   test("a response before the event that should come first", () => {
     const given = { budgets: { ...noBudgets, writes: 1, watches: 1 } }
-    const { excluded } = compared({ grain: "server", given, wrong: { watches: "replyFirst" } })
+    const { excluded } = compareGrains({ grain: "server", given, wrong: { watches: "replyFirst" } })
     expect(excluded).toHaveLength(4)
     expect(excluded?.at(-1)).toContain('"version":1')
   })

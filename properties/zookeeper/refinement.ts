@@ -1,6 +1,6 @@
 import type { EnabledStep } from "../../src/engine/index.ts"
 import { type ZooKeeperState, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
-import { type Inclusion, traceInclusion } from "../trace-inclusion.ts"
+import { checkTraceInclusion, type InclusionResult } from "../trace-inclusion.ts"
 
 type Given = Readonly<Record<string, unknown>>
 
@@ -8,7 +8,7 @@ type Given = Readonly<Record<string, unknown>>
  * Two models to compare: their common configuration, a wrong choice of the finer one, and what the coarser one needs in
  * addition.
  */
-export interface Comparison {
+export interface GrainComparison {
   readonly grain: "zab" | "server"
   readonly given: Given
   readonly wrong?: Given
@@ -26,11 +26,11 @@ const coarser = { election: "oracleWithEpoch", newLeaderSteps: "atOnce", snapsho
  * what is proved with `grain: atomic`, also about Kafka, holds for the finer level too. Both levels allow what
  * ZooKeeper does not guarantee to prevent: a deposed leader that has not noticed answers reads and syncs from old data.
  */
-export const compared = ({ grain, given, wrong = {}, besides = {} }: Comparison): Inclusion =>
-  traceInclusion(
+export const compareGrains = ({ grain, given, wrong = {}, besides = {} }: GrainComparison): InclusionResult =>
+  checkTraceInclusion(
     modelOf({ ...given, zookeeper: { ...coarser, grain, ...wrong } }),
     modelOf({ ...given, budgets: { ...(given.budgets as Given), ...besides } }),
-    seenByClients,
+    observeClients,
   )
 
 type ClientStep = { readonly client: string }
@@ -42,7 +42,7 @@ const hidden = new Set(["zxid", "czxid", "mzxid", "pzxid", "session", "ephemeral
  * What clients see of an ensemble: their requests, the responses and events that they receive, and lost connections.
  * They do not see which server they are connected to, or what servers do among themselves.
  */
-function seenByClients(before: ZooKeeperState, { action, choice }: EnabledStep<ZooKeeperState>): string | null {
+function observeClients(before: ZooKeeperState, { action, choice }: EnabledStep<ZooKeeperState>): string | null {
   const { client } = choice as ClientStep
   const known = before.zkClients[client]
   if (known === undefined || action === "ServeRequest" || action.startsWith("Expire")) return null

@@ -1,6 +1,6 @@
 import { sameData } from "../../src/engine/data.ts"
 import { always, type Where } from "../../src/engine/property.ts"
-import { isServing, type Server, type Txn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import { isServing, type ZkServer, type ZkTxn, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
 
 /**
  * Two servers may be at different positions of the same history, but never have different histories. This includes
@@ -19,14 +19,14 @@ export const serversAgree = always<ZooKeeperState>({
   ],
   broken: ({ servers, peers }) => {
     const serving = Object.entries(servers).filter(([, server]) => isServing(server))
-    const queueOf = (id: string): readonly Txn[] => peers[Number(id)]?.logQueue ?? []
+    const queueOf = (id: string): readonly ZkTxn[] => peers[Number(id)]?.logQueue ?? []
     const isReadable = (id: string): boolean => (peers[Number(id)]?.partsApplied ?? 0) === 0
     for (const [a, server] of serving)
       for (const [b, other] of serving) {
         if (a === b) continue
         const where =
-          logDifference(server, other, queueOf(b)) ??
-          (a < b && isReadable(a) && isReadable(b) ? treeDifference(server, other) : null)
+          compareLogs(server, other, queueOf(b)) ??
+          (a < b && isReadable(a) && isReadable(b) ? compareTrees(server, other) : null)
         if (where !== null) return { ...where, servers: [Number(a), Number(b)] }
       }
     return null
@@ -34,7 +34,7 @@ export const serversAgree = always<ZooKeeperState>({
 })
 
 /** Transactions in the queue of the log thread count as logged, because the server may have applied them already. */
-function logDifference(a: Server, b: Server, aboutToLog: readonly Txn[]): Where | null {
+function compareLogs(a: ZkServer, b: ZkServer, aboutToLog: readonly ZkTxn[]): Where | null {
   for (const txn of a.log) {
     const other = b.log.find(({ zxid }) => zxid === txn.zxid) ?? aboutToLog.find(({ zxid }) => zxid === txn.zxid)
     if (other !== undefined && !sameData(txn, other)) return { what: "one zxid, two transactions", zxid: txn.zxid }
@@ -45,7 +45,7 @@ function logDifference(a: Server, b: Server, aboutToLog: readonly Txn[]): Where 
   return null
 }
 
-const treeDifference = (a: Server, b: Server): Where | null =>
+const compareTrees = (a: ZkServer, b: ZkServer): Where | null =>
   a.lastProcessed === b.lastProcessed && !sameData(a.tree, b.tree)
     ? { what: "one zxid, two trees", zxid: a.lastProcessed }
     : null

@@ -2,7 +2,7 @@ import { type Sometimes, sometimes } from "../../src/engine/property.ts"
 import type { ZooKeeperState, Zxid } from "../../src/model/zookeeper/index.ts"
 
 /** A learner begins to synchronise in a given way. */
-const isSynchronisedBy = (mode: "DIFF" | "TRUNC" | "SNAP", says: string): Sometimes<ZooKeeperState> =>
+const defineSyncGoal = (mode: "DIFF" | "TRUNC" | "SNAP", says: string): Sometimes<ZooKeeperState> =>
   sometimes<ZooKeeperState>({
     name: `a-learner-is-synchronised-by-${mode.toLowerCase()}`,
     says,
@@ -16,10 +16,10 @@ const isSynchronisedBy = (mode: "DIFF" | "TRUNC" | "SNAP", says: string): Someti
   })
 
 /** Compares a restarting server's log with the committed transactions. */
-const restarts = (
+const defineRestartGoal = (
   name: string,
   says: string,
-  isSo: (logged: readonly Zxid[], committed: readonly Zxid[]) => boolean,
+  matches: (logged: readonly Zxid[], committed: readonly Zxid[]) => boolean,
 ): Sometimes<ZooKeeperState> =>
   sometimes<ZooKeeperState>({
     name,
@@ -30,20 +30,20 @@ const restarts = (
       Object.entries(after.servers).some(([id, { up, log, snapshotZxid }]) => {
         if (!up || before.servers[Number(id)]?.up !== false) return false
         const { zkCommitted } = after.history
-        return isSo(
+        return matches(
           log.map(({ zxid }) => zxid),
           zkCommitted.filter((zxid) => zxid > snapshotZxid),
         )
       }),
   })
 
-const restartsBehind = restarts(
+const restartsBehind = defineRestartGoal(
   "a-server-restarts-behind",
   "A server restarts without a transaction that was committed in the meantime",
   (logged, committed) => committed.some((zxid) => !logged.includes(zxid)),
 )
 
-const restartsAhead = restarts(
+const restartsAhead = defineRestartGoal(
   "a-server-restarts-ahead",
   "A server restarts with a transaction in its log that is not committed",
   (logged, committed) => logged.some((zxid) => !committed.includes(zxid)),
@@ -55,7 +55,7 @@ export const zabGoals: readonly Sometimes<ZooKeeperState>[] = [restartsBehind, r
 /** Goals for `grain: server`, in which a leader can also send less than its whole history. */
 export const serverGoals: readonly Sometimes<ZooKeeperState>[] = [
   ...zabGoals,
-  isSynchronisedBy("DIFF", "A learner receives only the transactions that it lacks"),
-  isSynchronisedBy("TRUNC", "A learner truncates transactions that its leader lacks"),
-  isSynchronisedBy("SNAP", "A learner is so far behind that it receives the whole tree"),
+  defineSyncGoal("DIFF", "A learner receives only the transactions that it lacks"),
+  defineSyncGoal("TRUNC", "A learner truncates transactions that its leader lacks"),
+  defineSyncGoal("SNAP", "A learner is so far behind that it receives the whole tree"),
 ]

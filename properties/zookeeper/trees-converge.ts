@@ -4,7 +4,7 @@ import {
   authoritativeTree,
   isServing,
   leaderServer,
-  lists,
+  listsMember,
   type ZooKeeperState,
 } from "../../src/model/zookeeper/index.ts"
 
@@ -23,15 +23,15 @@ export const treesConverge = afterHealing<ZooKeeperState>({
     "zookeeper.leader-loses-quorum",
     "zookeeper.reconnection",
   ],
-  broken: (settled) => divergedServer(settled) ?? clientWithoutSession(settled),
+  broken: (settled) => findDivergedServer(settled) ?? findClientWithoutSession(settled),
 })
 
 /** Where the servers do not all serve the same tree under one leader. */
-export function divergedServer(settled: ZooKeeperState): Where | null {
+export function findDivergedServer(settled: ZooKeeperState): Where | null {
   const leader = leaderServer(settled)
   if (leader === null) return { what: "no leader" }
   for (const [id, server] of Object.entries(settled.servers)) {
-    if (!lists(settled.servers, Number(id), Number(id))) continue
+    if (!listsMember(settled.servers, Number(id), Number(id))) continue
     if (!isServing(server)) return { what: "not serving", server: Number(id) }
     if (server.role === "leading" && Number(id) !== leader) return { what: "another leader", server: Number(id) }
     if (!sameData(server.tree, settled.servers[leader]?.tree)) return { what: "another tree", server: Number(id) }
@@ -39,7 +39,7 @@ export function divergedServer(settled: ZooKeeperState): Where | null {
   return null
 }
 
-function clientWithoutSession(settled: ZooKeeperState): Where | null {
+function findClientWithoutSession(settled: ZooKeeperState): Where | null {
   const { sessions } = authoritativeTree(settled)
   for (const [client, { alive, session }] of Object.entries(settled.zkClients))
     if (alive && (session === null || sessions[session] === undefined)) return { what: "no session", client }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { isThorough, some } from "../../test/thorough.ts"
-import { visibleToClients } from "./visible-to-clients.ts"
+import { checkClientHistories } from "./visible-to-clients.ts"
 
 const small = { clients: 1, attachedTo: 1 }
 const none = { serverCrashes: 0, writes: 0 }
@@ -22,7 +22,7 @@ describe("all histories of a small ensemble are allowed", () => {
     ] as const),
   )("%s", (_what, given, budgets) => {
     const config = zooKeeperConfig.parse({ ...small, ...given, budgets: { ...none, ...budgets } })
-    const { excluded, pairs } = visibleToClients(config)
+    const { excluded, pairs } = checkClientHistories(config)
     expect(excluded).toBeNull()
     expect(pairs).toBeGreaterThan(20)
   })
@@ -31,7 +31,7 @@ describe("all histories of a small ensemble are allowed", () => {
 describe("with a wrong choice, some are not", () => {
   test("a response before the event that should come first", () => {
     const zookeeper = { watches: "replyFirst" }
-    const { excluded } = visibleToClients(
+    const { excluded } = checkClientHistories(
       zooKeeperConfig.parse({ ...small, zookeeper, budgets: { ...none, writes: 1, watches: 1 } }),
     )
     expect(excluded?.at(-1)).toContain('"f":"set","type":"ok"')
@@ -39,7 +39,7 @@ describe("with a wrong choice, some are not", () => {
 
   test.runIf(isThorough)("an operation that runs after the end of its session", () => {
     const zookeeper = { ...coarser, grain: "server", closingSessions: "accepted" }
-    const { excluded } = visibleToClients(
+    const { excluded } = checkClientHistories(
       zooKeeperConfig.parse({ ...small, zookeeper, budgets: { ...none, closes: 1 } }),
     )
     expect(excluded?.at(-1)).toContain('"f":"create","type":"ok"')

@@ -1,5 +1,10 @@
 import { always } from "../../src/engine/property.ts"
-import { type Server, sharedPath, type Written, type ZooKeeperState } from "../../src/model/zookeeper/index.ts"
+import {
+  type ClientWriteData,
+  sharedPath,
+  type ZkServer,
+  type ZooKeeperState,
+} from "../../src/model/zookeeper/index.ts"
 
 /** The documentation of ZooKeeper calls this sequential consistency. It holds even if the client changes servers. */
 export const writesKeepTheirOrder = always<ZooKeeperState>({
@@ -8,7 +13,7 @@ export const writesKeepTheirOrder = always<ZooKeeperState>({
   cites: ["zookeeper.session-order", "zookeeper.session-moved", "zookeeper.zxid", "zookeeper.commit-order"],
   broken: ({ servers }) => {
     for (const [id, server] of Object.entries(servers)) {
-      const late = firstLate(server)
+      const late = findReorderedWrite(server)
       if (late !== null) return { server: Number(id), ...late }
     }
     return null
@@ -16,10 +21,10 @@ export const writesKeepTheirOrder = always<ZooKeeperState>({
 })
 
 /** The first write in a server's log that its client had sent before a write that is already there. */
-function firstLate({ log }: Server) {
+function findReorderedWrite({ log }: ZkServer) {
   const least: Record<string, number> = {}
   for (const { zxid, changes } of log) {
-    const written = changes[sharedPath]?.data as Written | null | undefined
+    const written = changes[sharedPath]?.data as ClientWriteData | null | undefined
     if (written == null) continue
     const { by, left } = written
     if (left > (least[by] ?? left)) return { client: by, zxid }

@@ -3,7 +3,12 @@ import type { z } from "zod"
 import { exhaustive, explore } from "../../src/engine/index.ts"
 import type { Property } from "../../src/engine/property.ts"
 import { tolerated } from "../../src/model/quorum/index.ts"
-import { soundBehaviour, type ZooKeeperState, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
+import {
+  defaultZooKeeperBehaviour,
+  type ZooKeeperState,
+  zooKeeper,
+  zooKeeperConfig,
+} from "../../src/model/zookeeper/index.ts"
 import { isThorough, runs, some } from "../../test/thorough.ts"
 import {
   acknowledgedWritesSurvive,
@@ -15,7 +20,7 @@ import {
   zooKeeperFailsOver,
   zooKeeperProperties,
 } from "./index.ts"
-import { toleratedBy } from "./odd-ensembles.ts"
+import { countToleratedCrashes } from "./odd-ensembles.ts"
 
 type Given = z.input<typeof zooKeeperConfig>
 
@@ -104,30 +109,30 @@ describe("odd ensembles", () => {
   const half = { electionQuorum: "half", writeQuorum: "half" } as const
 
   test("with half as a quorum, four servers would survive two crashes, at the price of a split brain", () => {
-    expect(toleratedBy(4, { ...soundBehaviour, ...half })).toBe(2)
-    expect(toleratedBy(4)).toBe(1)
+    expect(countToleratedCrashes(4, { ...defaultZooKeeperBehaviour, ...half })).toBe(2)
+    expect(countToleratedCrashes(4)).toBe(1)
   })
 
   test.each(isThorough ? [1, 2, 3, 4, 5, 6, 7] : [1, 2, 3, 4, 5])(
     "an ensemble of %i tolerates as many crashes as arithmetic says",
     (size) => {
-      expect(toleratedBy(size)).toBe(tolerated(size))
+      expect(countToleratedCrashes(size)).toBe(tolerated(size))
     },
   )
 
   test.each(some([4, 2, 6]))("an ensemble of %i tolerates no more crashes than one with a server less", (size) => {
-    expect(toleratedBy(size)).toBe(toleratedBy(size - 1))
+    expect(countToleratedCrashes(size)).toBe(countToleratedCrashes(size - 1))
   })
 
   describe.each(some(["server", "zab"] as const))("with grain %s", (grain) => {
-    const behaviour = { ...soundBehaviour, grain, election: "oracle" } as const
+    const behaviour = { ...defaultZooKeeperBehaviour, grain, election: "oracle" } as const
 
     test.each([3, 4, 5])("an ensemble of %i tolerates as many crashes as arithmetic says", (size) => {
-      expect(toleratedBy(size, behaviour)).toBe(tolerated(size))
+      expect(countToleratedCrashes(size, behaviour)).toBe(tolerated(size))
     })
 
     test("with half as a quorum, four servers would survive two crashes", () => {
-      expect(toleratedBy(4, { ...behaviour, ...half })).toBe(2)
+      expect(countToleratedCrashes(4, { ...behaviour, ...half })).toBe(2)
     })
   })
 })

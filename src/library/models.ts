@@ -1,4 +1,4 @@
-import { expectationsOf } from "../../properties/kafka/expectations.ts"
+import { createConditionalProperties } from "../../properties/kafka/expectations.ts"
 import { kafkaProperties as plainKafkaProperties } from "../../properties/kafka/index.ts"
 import { kraftClusterProperties as plainKraftProperties } from "../../properties/kraft/index.ts"
 import { systems as plainSystems } from "../../properties/systems.ts"
@@ -122,7 +122,7 @@ export const kraftClusterProperties = (config: KraftClusterConfig): readonly Pro
 
 /** Conditional properties of a KRaft cluster, which Kafka guarantees only with certain settings or faults. */
 export const kraftClusterPropertiesOnRequest = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
-  expectationsOf(config, plainKraftModel)
+  createConditionalProperties(config, plainKraftModel)
 
 /** Configuration of the model `zookeeper`. `zookeeper.profile` selects the release whose behaviour is the default. */
 export const zooKeeperConfig: typeof plainZooKeeper = profiledConfig(plainZooKeeper, plainSystems)

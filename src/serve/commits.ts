@@ -1,5 +1,5 @@
 import type { PartitionName } from "../model/broker/ids.ts"
-import type { OffsetCommit } from "../model/groups/coordinator/requests.ts"
+import type { GroupOffsetCommit } from "../model/groups/coordinator/requests.ts"
 import type { ServedOffsetCommit } from "../model/served/group-shard.ts"
 import type { Answers } from "../wire/kafka/messages.ts"
 import { type AnyError, type Arrived, code, type RequestOf } from "./api.ts"
@@ -15,7 +15,7 @@ export async function commitWith(
   at: Arrived,
   { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation, topics }: Request,
   hasIds: boolean,
-  send: (commit: OffsetCommit<ServedOffsetCommit>) => Promise<AnyError | null>,
+  send: (commit: GroupOffsetCommit<ServedOffsetCommit>) => Promise<AnyError | null>,
 ): Promise<Pick<Answers["OffsetCommit"], "topics">> {
   const offsets: Record<PartitionName, ServedOffsetCommit> = {}
   const metadataLengthMax = at.server.number("offset.metadata.max.bytes")

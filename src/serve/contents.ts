@@ -1,7 +1,12 @@
 import type { BrokerId, PartitionName } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import { type ClassicMember, type ConsumerMember, type Group, groupState } from "../model/groups/coordinator/group.ts"
+import {
+  type ClassicMember,
+  type ConsumerMember,
+  type GroupMetadata,
+  groupState,
+} from "../model/groups/coordinator/group.ts"
 import { stableEndOf, transactionIndexOf } from "../model/served/transaction-index.ts"
 import { offsetsLog } from "../model/transactions/entries.ts"
 import { QuorateError } from "../support/errors.ts"
@@ -86,7 +91,7 @@ export function committedOffsets(server: Server, group: string): Record<string, 
 const assignedTo = (member: ClassicMember | ConsumerMember): readonly string[] =>
   "assigned" in member ? Object.keys(member.assigned) : assignedIn(member.assignment)
 
-const groupStatus = (group: Group): GroupStatus => ({
+const groupStatus = (group: GroupMetadata): GroupStatus => ({
   protocol: group.type,
   state: groupState(group),
   generation: group.type === "classic" ? group.generation : group.groupEpoch,

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import type { PartitionName } from "../model/broker/ids.ts"
-import { refusalOf } from "../model/groups/coordinator/admission.ts"
-import type { Group } from "../model/groups/coordinator/group.ts"
+import { validateGroupRequest } from "../model/groups/coordinator/admission.ts"
+import type { GroupMetadata } from "../model/groups/coordinator/group.ts"
 import type { GroupContext } from "../model/groups/coordinator/operation.ts"
 import type { GroupInput, GroupResponse } from "../model/groups/coordinator/requests.ts"
 import { renewsSession } from "../model/groups/coordinator/timers.ts"
@@ -23,7 +23,7 @@ export async function askGroup(
   more: Partial<GroupContext> = {},
 ): Promise<GroupResponse<ServedOffsetCommit>> {
   const { server, broker } = at
-  const refusal = refusalOf(groupId, input, (name) => server.number(name))
+  const refusal = validateGroupRequest(groupId, input, (name) => server.number(name))
   if (refusal !== null) return refusal
   const asked = server.driver.groups.submit(broker, groupId, input, more)
   if (input.kind === "JoinGroup" || input.kind === "RemoveMembers")
@@ -38,7 +38,7 @@ export async function askGroup(
   return response
 }
 
-export const groupAtBroker = ({ server, broker }: Arrived, groupId: string): Group | undefined =>
+export const groupAtBroker = ({ server, broker }: Arrived, groupId: string): GroupMetadata | undefined =>
   server.driver.groups.at(broker)?.groups.get(groupId)?.group ?? undefined
 
 /** Kafka 4.0 replaced the group coordinator. The old one reads some requests differently. */

@@ -1,6 +1,6 @@
 import { skipGap } from "../model/broker/replica/gaps.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import type { Marker } from "../model/transactions/entries.ts"
+import type { TxnMarker } from "../model/transactions/entries.ts"
 import { invariant } from "../support/errors.ts"
 import { ByteWriter } from "../wire/bytes.ts"
 import { newBatch } from "../wire/kafka/records/batch.ts"
@@ -55,7 +55,7 @@ export class Store {
     return this.#number
   }
 
-  addMarker({ producerId, producerEpoch, result, coordinatorEpoch }: Marker): number {
+  addMarker({ producerId, producerEpoch, result, coordinatorEpoch }: TxnMarker): number {
     const record = {
       timestamp: Date.now(),
       value: new ByteWriter().number("int16", 0).number("int32", coordinatorEpoch).done(),

@@ -1,4 +1,4 @@
-import type { Timeout } from "../model/groups/coordinator/requests.ts"
+import type { GroupTimeout } from "../model/groups/coordinator/requests.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached } from "../support/collections.ts"
 import { cleanupTimers } from "./cleanup/schedule.ts"
@@ -7,7 +7,7 @@ import type { Server } from "./server.ts"
 
 /** A running timeout. The model decides which timeouts run, and what happens when one fires. */
 export interface Timer {
-  readonly kind: "broker" | "follower" | "election" | "transaction" | "cleanup" | Timeout["timer"]
+  readonly kind: "broker" | "follower" | "election" | "transaction" | "cleanup" | GroupTimeout["timer"]
   readonly key: string
   readonly ms: number
   /** The group or the transactional id. */

@@ -1,8 +1,13 @@
 import type { TransactionCallResult } from "../driver/served/transaction-calls.ts"
 import type { Replica } from "../model/broker/replica/state.ts"
-import type { Identity, Protocol, TransactionalId, TransactionState } from "../model/transactions/entries.ts"
+import type {
+  ProducerIdAndEpoch,
+  TransactionalId,
+  TransactionMetadata,
+  TxnProtocol,
+} from "../model/transactions/entries.ts"
 import { transactionLog } from "../model/transactions/entries.ts"
-import type { CoordinatorRequest, Produce } from "../model/transactions/requests.ts"
+import type { CoordinatorRequest, TxnProduce } from "../model/transactions/requests.ts"
 import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
 import type { AnyError, Arrived } from "./api.ts"
 import { releaseOf } from "./releases.ts"
@@ -19,20 +24,23 @@ export const senderOf = ({
   transactionalId,
   producerId,
   producerEpoch,
-}: OfProducer): { producer: 0; id: TransactionalId; identity: Identity } => ({
+}: OfProducer): { producer: 0; id: TransactionalId; identity: ProducerIdAndEpoch } => ({
   producer: 0,
   id: modelId(transactionalId),
   identity: { producerId: Number(producerId), producerEpoch },
 })
 
 /** The fields of a response that gives a producer its identity. */
-export const identityFields = ({ producerId, producerEpoch }: Identity): Omit<OfProducer, "transactionalId"> => ({
+export const identityFields = ({
+  producerId,
+  producerEpoch,
+}: ProducerIdAndEpoch): Omit<OfProducer, "transactionalId"> => ({
   producerId: BigInt(producerId),
   producerEpoch,
 })
 
 /** The version of a request says which protocol its producer follows. */
-export const protocolAt = ({ version }: Arrived, api: "Produce" | "TxnOffsetCommit" | "EndTxn"): Protocol =>
+export const protocolAt = ({ version }: Arrived, api: "Produce" | "TxnOffsetCommit" | "EndTxn"): TxnProtocol =>
   version > Number(firstProtocol[api]) ? "KIP-890" : "KIP-98"
 
 export interface Result extends Omit<TransactionCallResult, "error"> {
@@ -52,7 +60,7 @@ export async function askTransaction(at: Arrived, request: CoordinatorRequest): 
 export async function writeInTransaction(
   at: Arrived,
   api: "Produce" | "TxnOffsetCommit",
-  write: Omit<Produce, "kind" | "protocol">,
+  write: Omit<TxnProduce, "kind" | "protocol">,
 ): Promise<Result> {
   const result = await submit(at, { kind: "Produce", protocol: protocolAt(at, api), ...write })
   if (!result.isUnverified) return result
@@ -64,7 +72,7 @@ export async function writeInTransaction(
 }
 
 /** The model has no clock, so this notes when a request begins a transaction. */
-async function submit({ server, broker }: Arrived, request: CoordinatorRequest | Produce): Promise<Result> {
+async function submit({ server, broker }: Arrived, request: CoordinatorRequest | TxnProduce): Promise<Result> {
   const before = stateOf(server, request.id)
   const result = await server.driver.transactions.submit(broker, request)
   if (request.kind !== "InitProducerId" && before?.status !== "Ongoing" && stateOf(server, request.id) !== before)
@@ -72,12 +80,12 @@ async function submit({ server, broker }: Arrived, request: CoordinatorRequest |
   return result
 }
 
-function stateOf({ driver }: Server, id: TransactionalId): TransactionState | undefined {
+function stateOf({ driver }: Server, id: TransactionalId): TransactionMetadata | undefined {
   return driver.transactionCoordinator(driver.metadata.partitions[transactionLog]?.leader ?? 0)?.ids[id]?.state
 }
 
 /** When the open or the last transaction of an id began. Kafka 4 forgets that at InitProducerId. */
-export const startTimeOf = (server: Server, id: TransactionalId, { status }: TransactionState): number =>
+export const startTimeOf = (server: Server, id: TransactionalId, { status }: TransactionMetadata): number =>
   status === "Empty" && releaseOf(server.plan) >= 400 ? -1 : (server.transactionStarts.get(id) ?? -1)
 
 /** DeleteRecords can move the last stable offset into a batch. Kafka 4 then reports the start of that batch. */

@@ -1,10 +1,14 @@
 import { transactionsSection } from "../../src/model/transactions/config.ts"
-import type { Context, Decision } from "../../src/model/transactions/coordinator/decision.ts"
-import type { Status, TransactionState } from "../../src/model/transactions/entries.ts"
+import type { TxnDecision, TxnDecisionContext } from "../../src/model/transactions/coordinator/decision.ts"
+import type { TransactionMetadata, TxnStatus } from "../../src/model/transactions/entries.ts"
 
 /** For tests: what a coordinator knows of an id with producer id 1 and epoch 5. The next producer id is 9. */
-export function knowing(status: Status, change: Partial<TransactionState> = {}, rules: object = {}): Context {
-  const state: TransactionState = {
+export function knowing(
+  status: TxnStatus,
+  change: Partial<TransactionMetadata> = {},
+  rules: object = {},
+): TxnDecisionContext {
+  const state: TransactionMetadata = {
     producerId: 1,
     producerEpoch: 5,
     status,
@@ -19,13 +23,13 @@ export function knowing(status: Status, change: Partial<TransactionState> = {}, 
 }
 
 /** The same while a write is pending. */
-export const whileWriting = ({ known, ...context }: Context): Context => ({
+export const whileWriting = ({ known, ...context }: TxnDecisionContext): TxnDecisionContext => ({
   ...context,
   known: known && { ...known, pending: { next: known.state, offset: 0, call: null, answer: { error: null } } },
 })
 
 /** A decision in a few words, such as `PrepareCommit 1/6, ok 1/6`: the state that it writes, and its answer. */
-export function decisionText({ write, answer: { error, identity } }: Decision): string {
+export function decisionText({ write, answer: { error, identity } }: TxnDecision): string {
   const answer = error ?? (identity ? `ok ${identity.producerId}/${identity.producerEpoch}` : "ok")
   return write ? `${write.status} ${write.producerId}/${write.producerEpoch}, ${answer}` : answer
 }

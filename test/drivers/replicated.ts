@@ -3,8 +3,8 @@ import { runFairly } from "../../src/engine/healing.ts"
 import { applyStep, enabledSteps, initialState, type Model, type Step } from "../../src/engine/index.ts"
 import type { System } from "../../src/formats/spec/system.ts"
 import { noKraftBudgets } from "../../src/model/kraft/index.ts"
-import type { Entries } from "../../src/model/transactions/entries.ts"
-import type { Replicated } from "../../src/model/transactions/replicated/logs.ts"
+import type { TxnLogEntries } from "../../src/model/transactions/entries.ts"
+import type { ReplicatedTxnState } from "../../src/model/transactions/replicated/logs.ts"
 import { noBudgets } from "../../src/model/zk-mode/index.ts"
 import { invariant } from "../../src/support/errors.ts"
 
@@ -30,8 +30,8 @@ const ofMode = {
 export class ReplicatedRun {
   readonly #system: System
   readonly #config: unknown
-  readonly model: Model<Replicated>
-  state: Replicated
+  readonly model: Model<ReplicatedTxnState>
+  state: ReplicatedTxnState
 
   constructor(mode: keyof typeof ofMode, { kafka, transactions, budgets }: Readonly<Record<string, Given>> = {}) {
     const onThird = { replicationFactor: 1, minInsyncReplicas: 1, startIndex: 2 }
@@ -43,7 +43,7 @@ export class ReplicatedRun {
       start: "settled",
       budgets: { ...ofMode[mode].budgets, ...budgets },
     })
-    this.model = this.#system.model(this.#config) as unknown as Model<Replicated>
+    this.model = this.#system.model(this.#config) as unknown as Model<ReplicatedTxnState>
     this.state = initialState(this.model)
   }
 
@@ -73,7 +73,7 @@ export class ReplicatedRun {
 
   /** The entries of a replica, each in a word: `t1` is a write of transaction 1, `commit` a marker, `plain` another record. */
   log(broker: number, partition: string): readonly string[] {
-    return ((this.state.replicas[`${broker}/${partition}`]?.log ?? []) as Entries).map((entry) => {
+    return ((this.state.replicas[`${broker}/${partition}`]?.log ?? []) as TxnLogEntries).map((entry) => {
       const content = entry?.content
       if (content?.kind === "marker") return content.result
       if (content?.kind === "state") return `${content.state?.status}`

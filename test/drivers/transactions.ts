@@ -1,6 +1,6 @@
 import { runFairly } from "../../src/engine/healing.ts"
 import { applyStep, enabledSteps, initialState, type Model, type Step } from "../../src/engine/index.ts"
-import { storedStates } from "../../src/model/transactions/coordinator/load.ts"
+import { readStoredStates } from "../../src/model/transactions/coordinator/load.ts"
 import { transactionLog } from "../../src/model/transactions/entries.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
 import type { OneLogCluster } from "../../src/model/transactions/one-log/logs.ts"
@@ -63,7 +63,7 @@ export class TransactionRun {
 
   /** The last state of an id in the coordinator's log. */
   stored(id = "app") {
-    return storedStates(this.state.logs[transactionLog]?.entries ?? []).get(id)?.state
+    return readStoredStates(this.state.logs[transactionLog]?.entries ?? []).get(id)?.state
   }
 
   #take(step: Step): this {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { judged, wrongModels } from "../../properties/mutants/index.ts"
+import { createMutantCheck, propertyMutants } from "../../properties/mutants/index.ts"
 import { exhaustive } from "../../src/engine/index.ts"
 import { sameRuns, sameSearches } from "./compare.ts"
 
@@ -7,8 +7,8 @@ import { sameRuns, sameSearches } from "./compare.ts"
 const maxStates = 5_000
 const runs = { runs: 60, depth: 80, seed: 1, extraRuns: 0, shrinkStatesMax: 1_000, certifyStatesMax: 0, healEvery: 1 }
 
-test.each(wrongModels)("$property, where $wrong", (wrongModel) => {
-  const { property, ...built } = judged(wrongModel, "wrong")
+test.each(propertyMutants)("$property, where $wrong", (wrongModel) => {
+  const { property, ...built } = createMutantCheck(wrongModel, "wrong")
   const compared = { ...built, properties: [property] }
   const { verdict } = sameSearches(compared, { maxStates })
   if (!wrongModel.isRare) sameRuns(compared, runs)

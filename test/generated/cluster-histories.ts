@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { clientHistory } from "../../properties/kafka/client-history.ts"
+import { buildClientHistory } from "../../properties/kafka/client-history.ts"
 import { type Model, modelRun } from "../../src/engine/index.ts"
 import type { DataPlane } from "../../src/model/broker/index.ts"
 import { kraftCluster, kraftClusterConfig } from "../../src/model/kraft/index.ts"
@@ -49,6 +49,6 @@ function* historiesOf<S extends DataPlane>(
   for (let run = 0; run < numRuns; run += 1) {
     const seed = ((firstSeed - 1 + run) % numRuns) + 1
     for (const { steps } of fc.sample(modelRun(model, [], { depth: 250 }), { seed, numRuns: 1 }))
-      yield clientHistory(model, steps)
+      yield buildClientHistory(model, steps)
   }
 }

@@ -1,6 +1,6 @@
 import { sameData } from "../../src/engine/data.ts"
 import { emptyTree } from "../../src/model/zookeeper/data/tree.ts"
-import type { Tree } from "../../src/model/zookeeper/state.ts"
+import type { DataTree } from "../../src/model/zookeeper/state.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 import { answerToRead, answerToWrite, isWrite, written } from "./zookeeper-store.ts"
 
@@ -21,7 +21,7 @@ interface Lost {
 
 /** One tree after another, and how far each client has come. */
 interface Possible {
-  readonly log: readonly Tree[]
+  readonly log: readonly DataTree[]
   readonly clients: Readonly<Record<string, Client>>
   readonly lost: readonly Lost[]
 }
@@ -67,7 +67,7 @@ function* unseen(one: Possible): Iterable<Possible> {
   }
 }
 
-function write(log: readonly Tree[], request: ZooKeeperEvent) {
+function write(log: readonly DataTree[], request: ZooKeeperEvent) {
   const tree = log.at(-1) ?? emptyTree()
   const { result, next } = written({ zxid: log.length - 1, tree }, request)
   return { log: next.tree === tree ? log : [...log, next.tree], answer: answerToWrite(result) }

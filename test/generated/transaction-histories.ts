@@ -1,9 +1,9 @@
 import fc from "fast-check"
-import { transactionHistory } from "../../properties/transactions/client-history.ts"
+import { buildTransactionHistory } from "../../properties/transactions/client-history.ts"
 import { type Model, modelRun } from "../../src/engine/index.ts"
 import { transactionsSection } from "../../src/model/transactions/config.ts"
-import type { Transactional } from "../../src/model/transactions/state.ts"
-import type { Transactions } from "../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../src/model/transactions/transactions.ts"
 
 /** The section `transactions` with every fix that no release has. */
 export const corrected: Readonly<Record<string, string>> = Object.fromEntries(
@@ -15,12 +15,12 @@ export const corrected: Readonly<Record<string, string>> = Object.fromEntries(
 )
 
 /** What transactional clients see in random runs. */
-export const transactionHistories = <S extends Transactional>(
-  transactions: Transactions,
+export const transactionHistories = <S extends TransactionalState>(
+  transactions: TransactionSetup,
   model: Model<S>,
   numRuns: number,
   depth: number,
 ): readonly (readonly object[])[] =>
   fc
     .sample(modelRun(model, [], { depth }), { seed: 1, numRuns })
-    .map(({ steps }) => transactionHistory(transactions, model, steps))
+    .map(({ steps }) => buildTransactionHistory(transactions, model, steps))

@@ -1,7 +1,7 @@
 import { newRandom } from "../../src/commands/vectors/vector.ts"
 import { drawRequest } from "../../src/commands/vectors/zookeeper-requests.ts"
-import type { Result } from "../../src/model/zookeeper/data/operations.ts"
-import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
+import type { ZkResult } from "../../src/model/zookeeper/data/operations.ts"
+import { buildTree } from "../../src/model/zookeeper/data/tree.ts"
 import { type Entry, eventsOf } from "./zookeeper-log.ts"
 import { answerToRead, answerToWrite, isWrite, type Moment, written } from "./zookeeper-store.ts"
 
@@ -35,7 +35,7 @@ interface Client {
   at: number
   request: ZooKeeperEvent | null
   /** What came of its write, and when. */
-  written: { readonly result: Result; readonly at: number } | null
+  written: { readonly result: ZkResult; readonly at: number } | null
   watches: Watch[]
 }
 
@@ -52,7 +52,7 @@ export function* zooKeeperHistory({
   seed = 1,
 }: ZooKeeperHistorySize): Iterable<ZooKeeperEvent> {
   const random = newRandom(seed)
-  const log: Entry[] = [{ zxid: 10, events: [], tree: treeWith(nodes.map((path) => ({ path, data: null }))) }]
+  const log: Entry[] = [{ zxid: 10, events: [], tree: buildTree(nodes.map((path) => ({ path, data: null }))) }]
   const clients = Array.from(
     { length: count },
     (_, process): Client => ({ process, at: 0, request: null, written: null, watches: [] }),

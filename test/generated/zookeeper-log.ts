@@ -1,25 +1,25 @@
-import type { Write } from "../../src/model/zookeeper/data/operations.ts"
-import { closing, prepare } from "../../src/model/zookeeper/data/prepare.ts"
-import { applyTxn, children, cversion, ephemeralsOf, parentOf } from "../../src/model/zookeeper/data/tree.ts"
-import type { Tree } from "../../src/model/zookeeper/state.ts"
+import type { ZkWrite } from "../../src/model/zookeeper/data/operations.ts"
+import { prepare, prepareCloseSession } from "../../src/model/zookeeper/data/prepare.ts"
+import { applyTxn, cversion, ephemeralsOf, listChildren, parentOf } from "../../src/model/zookeeper/data/tree.ts"
+import type { DataTree } from "../../src/model/zookeeper/state.ts"
 
 type ZooKeeperEvent = Readonly<Record<string, unknown>>
 
 /** A tree of the protocol model, the zxid that made it, and the events that this change has for watches. */
 export interface Entry {
   readonly zxid: number
-  readonly tree: Tree
+  readonly tree: DataTree
   readonly events: readonly { readonly path: string; readonly event: string }[]
 }
 
 /** An id as large as real ones. */
 export const sessionId = (session: number): string => `0x${(0x1000037a1510000n + BigInt(session)).toString(16)}`
 
-export function statOf(tree: Tree, path: string): ZooKeeperEvent | undefined {
+export function statOf(tree: DataTree, path: string): ZooKeeperEvent | undefined {
   const node = tree.nodes[path]
   if (node === undefined) return undefined
   const { version, czxid, mzxid, pzxid, ephemeralOwner: owner } = node
-  const counts = { cversion: cversion(tree, path), numChildren: children(tree, path).length }
+  const counts = { cversion: cversion(tree, path), numChildren: listChildren(tree, path).length }
   return { version, czxid, mzxid, pzxid, ...counts, ephemeralOwner: owner === null ? 0 : sessionId(owner) }
 }
 
@@ -30,7 +30,7 @@ export function opened({ zxid, tree }: Entry, id: number): Entry {
 
 export const ended = ({ zxid, tree }: Entry, session: number): Entry => ({
   zxid: zxid + 1,
-  tree: applyTxn(tree, closing(tree, session, zxid + 1)),
+  tree: applyTxn(tree, prepareCloseSession(tree, session, zxid + 1)),
   events: ephemeralsOf(tree, session).flatMap((path) => eventsOf("delete", path)),
 })
 
@@ -42,7 +42,7 @@ export function written(last: Entry, session: number, request: ZooKeeperEvent): 
   const results: ZooKeeperEvent[] = []
   let { tree } = last
   for (const { f, value, version = -1, ...rest } of (request.operations ?? [request]) as readonly ZooKeeperEvent[]) {
-    const write = { ...rest, op: f === "set" ? "setData" : f, data: value, version } as Write
+    const write = { ...rest, op: f === "set" ? "setData" : f, data: value, version } as ZkWrite
     const { result, txn } = prepare(tree, session, write, zxid)
     if (!result.ok)
       return [

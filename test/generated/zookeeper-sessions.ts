@@ -1,5 +1,5 @@
 import { newRandom } from "../../src/commands/vectors/vector.ts"
-import { treeWith } from "../../src/model/zookeeper/data/tree.ts"
+import { buildTree } from "../../src/model/zookeeper/data/tree.ts"
 import { isFiredBy, type Watch, type ZooKeeperEvent } from "./zookeeper-history.ts"
 import { type Entry, ended, opened, sessionId, statOf, written } from "./zookeeper-log.ts"
 import { answerToRead } from "./zookeeper-store.ts"
@@ -40,7 +40,7 @@ export function* zooKeeperSessions(size: SessionsSize): Iterable<ZooKeeperEvent>
   const { operations, clients: count = 3, workload = "mixed", lost = 0.02, pipelined = 1, lag = 3 } = size
   const { tells = "stat", seed = 1 } = size
   const random = newRandom(seed)
-  const log: Entry[] = [{ zxid: 2 ** 32 + 1, tree: treeWith([{ path: "/q", data: "" }]), events: [] }]
+  const log: Entry[] = [{ zxid: 2 ** 32 + 1, tree: buildTree([{ path: "/q", data: "" }]), events: [] }]
   const last = () => log.at(-1) as Entry
   const clients = Array.from(
     { length: count },

@@ -1,48 +1,48 @@
-import type { Operation, Result, Write } from "../../src/model/zookeeper/data/operations.ts"
+import type { ZkOperation, ZkResult, ZkWrite } from "../../src/model/zookeeper/data/operations.ts"
 import { prepare } from "../../src/model/zookeeper/data/prepare.ts"
-import { applyTxn, children } from "../../src/model/zookeeper/data/tree.ts"
-import type { Tree } from "../../src/model/zookeeper/state.ts"
+import { applyTxn, listChildren } from "../../src/model/zookeeper/data/tree.ts"
+import type { DataTree } from "../../src/model/zookeeper/state.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
 /** A tree, and the zxid that made it. */
 export interface Moment {
   readonly zxid: number
-  readonly tree: Tree
+  readonly tree: DataTree
 }
 
 export const isWrite = ({ f }: Fields): boolean => f === "create" || f === "set" || f === "delete" || f === "multi"
 
 /** The operation of a request, as the protocol model has it. */
-function operationOf(request: Fields): Operation {
+function operationOf(request: Fields): ZkOperation {
   if (request.f !== "multi") return writeOf(request)
   return { op: "multi", operations: (request.operations as readonly Fields[]).map(writeOf) }
 }
 
-function writeOf({ f, path, value, version }: Fields): Write {
+function writeOf({ f, path, value, version }: Fields): ZkWrite {
   const at = { path: path as string, version: (version as number | undefined) ?? -1 }
   if (f === "create") return { op: f, path: at.path, data: value }
   return f === "set" ? { op: "setData", ...at, data: value } : { op: f === "delete" ? f : "check", ...at }
 }
 
 /** The result of a write, and the next moment. Every write has a zxid of its own, also one that is rejected. */
-export function written({ zxid, tree }: Moment, request: Fields): { readonly result: Result; readonly next: Moment } {
+export function written({ zxid, tree }: Moment, request: Fields): { readonly result: ZkResult; readonly next: Moment } {
   const { result, txn } = prepare(tree, null, operationOf(request), zxid + 1)
   return { result, next: { zxid: zxid + 1, tree: txn === null ? tree : applyTxn(tree, txn) } }
 }
 
 /** The response to a write, as a history shows it. */
-export const answerToWrite = (result: Result): Fields & { readonly type: "ok" | "fail" } =>
+export const answerToWrite = (result: ZkResult): Fields & { readonly type: "ok" | "fail" } =>
   result.ok
     ? { type: "ok", ...(result.version !== undefined && { version: result.version }) }
     : { type: "fail", error: result.error }
 
 /** The response of a server that has come to this tree. */
-export function answerToRead({ f, path }: Fields, tree: Tree): Fields & { readonly type: "ok" | "fail" } {
+export function answerToRead({ f, path }: Fields, tree: DataTree): Fields & { readonly type: "ok" | "fail" } {
   const node = tree.nodes[path as string]
   if (f === "sync") return { type: "ok" }
   if (f === "exists") return { type: "ok", exists: node !== undefined, ...(node && { version: node.version }) }
   if (node === undefined) return { type: "fail", error: "NoNode" }
-  if (f === "children") return { type: "ok", children: children(tree, path as string) }
+  if (f === "children") return { type: "ok", children: listChildren(tree, path as string) }
   return { type: "ok", value: node.data, version: node.version }
 }

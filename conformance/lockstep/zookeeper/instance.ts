@@ -2,7 +2,7 @@ import { runFairly } from "../../../src/engine/healing.ts"
 import { applyStep, changed, type Model } from "../../../src/engine/index.ts"
 import { zooKeeperConfig } from "../../../src/library/models.ts"
 import { upTo } from "../../../src/model/up-to.ts"
-import type { Incoming } from "../../../src/model/zookeeper/client/client.ts"
+import type { ZkClientEvent } from "../../../src/model/zookeeper/client/client.ts"
 import { clientOf } from "../../../src/model/zookeeper/client/connection.ts"
 import {
   canConnect,
@@ -12,9 +12,9 @@ import {
   ensembleSize,
   epochOf,
   hasIncoming,
-  type Operation,
   receive,
   request,
+  type ZkOperation,
   type ZooKeeperConfig,
   type ZooKeeperDraft,
   type ZooKeeperState,
@@ -23,7 +23,7 @@ import {
 import { invariant, QuorateError } from "../../../src/support/errors.ts"
 import { type EnsembleMove, type EnsembleRound, type EnsembleTape, recordsAmong, type Served } from "./tape.ts"
 
-type Reply = Extract<Incoming, { kind: "reply" }>
+type Reply = Extract<ZkClientEvent, { kind: "reply" }>
 
 /** What the model does differently from the release of a recording. */
 export type Rules = Partial<ZooKeeperConfig["zookeeper"]>
@@ -79,7 +79,7 @@ export class EnsembleInstance {
     return { role, zxid: [epochOf(reply.zxid), counterOf(reply.zxid)], records: recordsAmong(result.children) }
   }
 
-  #call(id: number, operation: Operation): Reply | undefined {
+  #call(id: number, operation: ZkOperation): Reply | undefined {
     this.#exchange((draft) => {
       disconnect(draft, client)
       clientOf(draft, client).lastZxidSeen = 0
@@ -91,10 +91,10 @@ export class EnsembleInstance {
   }
 
   /** The client does something, the servers come to rest, and the client receives their response. */
-  #exchange(send: (draft: ZooKeeperDraft) => void): Incoming | undefined {
+  #exchange(send: (draft: ZooKeeperDraft) => void): ZkClientEvent | undefined {
     this.#settle(changed(this.#state, send))
     if (!hasIncoming(this.#state, client)) return undefined
-    let incoming: Incoming | undefined
+    let incoming: ZkClientEvent | undefined
     this.#state = changed(this.#state, (draft) => {
       incoming = receive(draft, client)
     })

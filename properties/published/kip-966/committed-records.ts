@@ -1,12 +1,12 @@
 import { always } from "../../../src/engine/index.ts"
-import { type BrokerId, brokerIn, type Kip966State, leoOf } from "../../../src/model/published/kip-966/index.ts"
+import { brokerIn, type Kip966BrokerId, type Kip966State, leoOf } from "../../../src/model/published/kip-966/index.ts"
 import { brokersOf } from "./brokers.ts"
 
-const hasValue = (state: Kip966State, id: BrokerId, value: string): boolean =>
+const hasValue = (state: Kip966State, id: Kip966BrokerId, value: string): boolean =>
   brokerIn(state, id).log.some((record) => record.value === value)
 
 /** Whether a running broker lacks committed records. What a stopped broker has is known only when it runs again. */
-function isIncomplete(state: Kip966State, id: BrokerId): boolean {
+function isIncomplete(state: Kip966State, id: Kip966BrokerId): boolean {
   const broker = brokerIn(state, id)
   return broker.status === "RUNNING" && leoOf(broker) < state.seen.trueHwm
 }

@@ -1,11 +1,11 @@
 import { sameData } from "../../../src/engine/data.ts"
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { type BrokerId, brokerIn, type Kip966State } from "../../../src/model/published/kip-966/index.ts"
-import { type Pair, unorderedPairs } from "../pairs.ts"
+import { brokerIn, type Kip966BrokerId, type Kip966State } from "../../../src/model/published/kip-966/index.ts"
+import { type IdPair, unorderedPairs } from "../pairs.ts"
 import { brokersOf, isCurrentLeader } from "./brokers.ts"
 
 /** With one value there is nothing to compare, because all records have it. */
-export const logMatching = alwaysForEach<Kip966State, Pair>({
+export const logMatching = alwaysForEach<Kip966State, IdPair>({
   name: "LogMatchingProperty",
   says: "Two brokers have the same values up to the last record that both know to be committed",
   cites: ["published.kip-966-log-matching"],
@@ -22,7 +22,7 @@ export const logMatching = alwaysForEach<Kip966State, Pair>({
   },
 })
 
-export const metadataLogMatching = alwaysForEach<Kip966State, BrokerId>({
+export const metadataLogMatching = alwaysForEach<Kip966State, Kip966BrokerId>({
   name: "MetadataLogMatchingProperty",
   says: "Every broker's metadata log is a prefix of the controller's",
   cites: ["published.kip-966-metadata-log-matching"],
@@ -37,7 +37,7 @@ export const metadataLogMatching = alwaysForEach<Kip966State, BrokerId>({
   },
 })
 
-export const consistentRead = alwaysForEach<Kip966State, BrokerId>({
+export const consistentRead = alwaysForEach<Kip966State, Kip966BrokerId>({
   name: "ConsistentReadProperty",
   says: "The current leader has every record that a consumer has read, at the same offset",
   cites: ["published.kip-966-consistent-read"],

@@ -1,8 +1,8 @@
 import { type Always, always, alwaysForEach } from "../../../src/engine/index.ts"
 import {
-  type BrokerId,
   brokerIn,
   isApPending,
+  type Kip966BrokerId,
   type Kip966Config,
   type Kip966State,
 } from "../../../src/model/published/kip-966/index.ts"
@@ -10,7 +10,7 @@ import { brokersOf, isCurrentLeader } from "./brokers.ts"
 
 /** While the leader's ISR is too small, it commits nothing, so it need not wait for everybody. */
 export const replicationQuorumSuperset = ({ minIsr }: Pick<Kip966Config, "minIsr">): Always<Kip966State> =>
-  alwaysForEach<Kip966State, BrokerId>({
+  alwaysForEach<Kip966State, Kip966BrokerId>({
     name: "ReplicationQuorumSupersetProperty",
     says: "The current leader commits no record without all members of the controller's ISR and ELR",
     cites: ["published.kip-966-replication-quorum-superset"],

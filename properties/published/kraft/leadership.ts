@@ -1,10 +1,10 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { type KraftState, type ServerId, serverIn } from "../../../src/model/published/kraft/index.ts"
-import type { Pair } from "../pairs.ts"
+import { type KraftServerId, type KraftState, serverIn } from "../../../src/model/published/kraft/index.ts"
+import type { IdPair } from "../pairs.ts"
 import { pairsOf, serversOf } from "./servers.ts"
 
 /** Compares which leaders the servers know. These need not lead any more. */
-export const neverTwoLeadersInSameEpoch = alwaysForEach<KraftState, Pair>({
+export const neverTwoLeadersInSameEpoch = alwaysForEach<KraftState, IdPair>({
   name: "NeverTwoLeadersInSameEpoch",
   says: "Two servers in the same epoch never know different leaders",
   cites: ["published.kraft-never-two-leaders"],
@@ -18,7 +18,7 @@ export const neverTwoLeadersInSameEpoch = alwaysForEach<KraftState, Pair>({
   },
 })
 
-export const noIllegalState = alwaysForEach<KraftState, ServerId>({
+export const noIllegalState = alwaysForEach<KraftState, KraftServerId>({
   name: "NoIllegalState",
   says: "No server attempts an illegal role transition",
   cites: ["published.kraft-no-illegal-state", "published.kraft-transitions"],

@@ -1,7 +1,12 @@
 import { always, alwaysForEach } from "../../../src/engine/index.ts"
-import { type Entry, type KraftState, type ServerId, serverIn } from "../../../src/model/published/kraft/index.ts"
+import {
+  type KraftServerId,
+  type KraftSpecEntry,
+  type KraftState,
+  serverIn,
+} from "../../../src/model/published/kraft/index.ts"
 import { majority } from "../../../src/model/quorum/index.ts"
-import type { Pair } from "../pairs.ts"
+import type { IdPair } from "../pairs.ts"
 import { hasValue, leadersOf, pairsOf, serversOf } from "./servers.ts"
 
 /** A leader may lack a value if some server is in a later epoch: then it has been replaced. */
@@ -21,7 +26,7 @@ export const leaderHasAllAckedValues = alwaysForEach<KraftState, string>({
   },
 })
 
-export const noLogDivergence = alwaysForEach<KraftState, Pair>({
+export const noLogDivergence = alwaysForEach<KraftState, IdPair>({
   name: "NoLogDivergence",
   says: "Two servers have the same records up to the last one that both know to be committed",
   cites: ["published.kraft-no-log-divergence"],
@@ -48,12 +53,12 @@ export const committedEntriesReachMajority = always<KraftState>({
   },
 })
 
-function isReplicated(state: KraftState, leader: ServerId): boolean {
+function isReplicated(state: KraftState, leader: KraftServerId): boolean {
   const { log, highWatermark } = serverIn(state, leader)
   const last = log[highWatermark - 1]
   const having = serversOf(state).filter((id) => isSameEntry(serverIn(state, id).log[highWatermark - 1], last))
   return having.length >= majority(serversOf(state).length)
 }
 
-const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
+const isSameEntry = (a: KraftSpecEntry | undefined, b: KraftSpecEntry | undefined): boolean =>
   a !== undefined && b !== undefined && a.epoch === b.epoch && a.value === b.value

@@ -1,6 +1,6 @@
 import { alwaysForEach, type Property } from "../../../src/engine/index.ts"
 import { brokerIn, clientIn, idsOf, type TxnState } from "../../../src/model/published/transactions/index.ts"
-import { type Pair, unorderedPairs } from "../pairs.ts"
+import { type IdPair, unorderedPairs } from "../pairs.ts"
 
 /** The invariants of the published specification of transactions, with its names and in its order. */
 export const publishedTxnProperties: readonly Property<TxnState>[] = [
@@ -11,7 +11,7 @@ export const publishedTxnProperties: readonly Property<TxnState>[] = [
     each: ({ clients }) => idsOf(clients),
     broken: ({ messages }, client) => (messages[client]?.code === "InvalidTransition" ? { client } : null),
   }),
-  alwaysForEach<TxnState, Pair>({
+  alwaysForEach<TxnState, IdPair>({
     name: "ClientsHaveDifferentProducerEpochs",
     says: "Two clients never have the same producer id with the same epoch",
     cites: ["published.transactions-different-producer-epochs"],
@@ -22,7 +22,7 @@ export const publishedTxnProperties: readonly Property<TxnState>[] = [
       return pid !== -1 && pid === second.pid && epoch === second.epoch ? { clients: [one, other], pid, epoch } : null
     },
   }),
-  alwaysForEach<TxnState, Pair>({
+  alwaysForEach<TxnState, IdPair>({
     name: "TCsHaveDifferentEpochs",
     says: "Two brokers never act as the coordinator in the same epoch",
     cites: ["published.transactions-different-coordinator-epochs"],

@@ -1,13 +1,13 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
-import { isSameTxn, type ServerId, serverIn, type ZabState } from "../../../src/model/published/zab/index.ts"
-import type { Pair } from "../pairs.ts"
+import { isSameTxn, serverIn, type ZabServerId, type ZabState } from "../../../src/model/published/zab/index.ts"
+import type { IdPair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf, unorderedPairsOf } from "./delivered.ts"
 
 /**
  * A server that counts more transactions as committed than its history has is wrong too, so each server is also
  * compared with itself.
  */
-export const prefixConsistency = alwaysForEach<ZabState, Pair>({
+export const prefixConsistency = alwaysForEach<ZabState, IdPair>({
   name: "PrefixConsistency",
   says: "Two servers have the same transactions up to the last one that both have committed",
   cites: ["published.zab-prefix-consistency"],
@@ -28,7 +28,7 @@ export const prefixConsistency = alwaysForEach<ZabState, Pair>({
 })
 
 /** This covers followers only. */
-export const integrity = alwaysForEach<ZabState, ServerId>({
+export const integrity = alwaysForEach<ZabState, ZabServerId>({
   name: "Integrity",
   says: "A follower delivers only transactions that some leader has broadcast",
   cites: ["published.zab-integrity"],
@@ -44,7 +44,7 @@ export const integrity = alwaysForEach<ZabState, ServerId>({
 })
 
 /** One of two followers may be behind the other, but not both at once. */
-export const agreement = alwaysForEach<ZabState, Pair>({
+export const agreement = alwaysForEach<ZabState, IdPair>({
   name: "Agreement",
   says: "Of two followers, at least one has delivered every transaction that the other has delivered",
   cites: ["published.zab-agreement"],
@@ -60,7 +60,7 @@ export const agreement = alwaysForEach<ZabState, Pair>({
 })
 
 /** As published, this covers only servers that have delivered two transactions or more. */
-export const totalOrder = alwaysForEach<ZabState, Pair>({
+export const totalOrder = alwaysForEach<ZabState, IdPair>({
   name: "TotalOrder",
   says: "If a server delivers one transaction before another, every server that delivers the second has delivered the first before it",
   cites: ["published.zab-total-order"],

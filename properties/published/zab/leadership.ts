@@ -1,16 +1,16 @@
 import { always, alwaysForEach } from "../../../src/engine/index.ts"
-import { type ServerId, serverIn, type ZabState } from "../../../src/model/published/zab/index.ts"
-import type { Pair } from "../pairs.ts"
+import { serverIn, type ZabServerId, type ZabState } from "../../../src/model/published/zab/index.ts"
+import type { IdPair } from "../pairs.ts"
 import { unorderedPairsOf } from "./delivered.ts"
 
 /** Whether a server leads and has determined the history of its epoch. */
-function isEstablished(state: ZabState, server: ServerId): boolean {
+function isEstablished(state: ZabState, server: ZabServerId): boolean {
   const { state: role, zabState } = serverIn(state, server)
   return role === "LEADING" && (zabState === "SYNCHRONIZATION" || zabState === "BROADCAST")
 }
 
 /** Compares leaders at the same time. */
-export const leadership1 = alwaysForEach<ZabState, Pair>({
+export const leadership1 = alwaysForEach<ZabState, IdPair>({
   name: "Leadership1",
   says: "Two established leaders are never in the same epoch",
   cites: ["published.zab-leadership-1"],

@@ -1,23 +1,23 @@
 import { alwaysForEach } from "../../../src/engine/index.ts"
 import {
-  type Proposal,
-  type ServerId,
   serverIn,
-  type Txn,
+  type ZabProposal,
+  type ZabServerId,
   type ZabState,
+  type ZabTxn,
 } from "../../../src/model/published/zab/index.ts"
 import { epochOf } from "../../../src/model/zookeeper/index.ts"
-import type { Pair } from "../pairs.ts"
+import type { IdPair } from "../pairs.ts"
 import { deliveredBy, isBefore, pairsOf, positionOf, serversOf } from "./delivered.ts"
 
 /** A proposal as a transaction. */
-const sentAs = ({ zxid, data }: Proposal): Pick<Txn, "zxid" | "value"> => ({ zxid, value: data })
+const toTxn = ({ zxid, data }: ZabProposal): Pick<ZabTxn, "zxid" | "value"> => ({ zxid, value: data })
 
 /**
  * This checks all pairs of transactions. The published formula only asks for one pair, which may be a transaction and
  * itself, so it is true in every state.
  */
-export const localPrimaryOrder = alwaysForEach<ZabState, Pair>({
+export const localPrimaryOrder = alwaysForEach<ZabState, IdPair>({
   name: "LocalPrimaryOrder",
   says: "If a leader broadcasts two transactions in one epoch, every server that delivers the second has delivered the first before it",
   cites: ["published.zab-local-primary-order"],
@@ -29,13 +29,13 @@ export const localPrimaryOrder = alwaysForEach<ZabState, Pair>({
       ({ epoch }) => epoch >= 1 && epoch <= serverIn(state, leader).currentEpoch,
     )
     for (const second of sent) {
-      if (positionOf(delivered, sentAs(second)) < 0) continue
+      if (positionOf(delivered, toTxn(second)) < 0) continue
       const first = sent.find(
         (one) =>
           one.epoch === second.epoch &&
           one !== second &&
           one.zxid <= second.zxid &&
-          !isBefore(delivered, sentAs(one), sentAs(second)),
+          !isBefore(delivered, toTxn(one), toTxn(second)),
       )
       if (first !== undefined) return { leader, server, first: first.zxid, second: second.zxid }
     }
@@ -44,7 +44,7 @@ export const localPrimaryOrder = alwaysForEach<ZabState, Pair>({
 })
 
 /** The transactions may come from different leaders. */
-export const globalPrimaryOrder = alwaysForEach<ZabState, ServerId>({
+export const globalPrimaryOrder = alwaysForEach<ZabState, ZabServerId>({
   name: "GlobalPrimaryOrder",
   says: "A server delivers transactions in the order of their epochs",
   cites: ["published.zab-global-primary-order"],
@@ -52,14 +52,14 @@ export const globalPrimaryOrder = alwaysForEach<ZabState, ServerId>({
   broken(state, server) {
     const delivered = deliveredBy(state, server)
     const index = delivered.findIndex(
-      ({ zxid }, at) => at > 0 && epochOf(zxid) < epochOf((delivered[at - 1] as Txn).zxid),
+      ({ zxid }, at) => at > 0 && epochOf(zxid) < epochOf((delivered[at - 1] as ZabTxn).zxid),
     )
     return index < 0 ? null : { server, zxids: [delivered[index - 1]?.zxid, delivered[index]?.zxid] }
   },
 })
 
 /** This covers a leader and a connected follower, both in the broadcast phase. */
-export const primaryIntegrity = alwaysForEach<ZabState, Pair>({
+export const primaryIntegrity = alwaysForEach<ZabState, IdPair>({
   name: "PrimaryIntegrity",
   says: "A broadcasting leader has delivered every transaction of earlier epochs that its followers have delivered",
   cites: ["published.zab-primary-integrity"],

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import { type Always, exhaustive, replay, type Step } from "../../../src/engine/index.ts"
-import { type Proposal, serverIn, type ZabState, zab, zabConfig } from "../../../src/model/published/zab/index.ts"
+import { serverIn, type ZabProposal, type ZabState, zab, zabConfig } from "../../../src/model/published/zab/index.ts"
 import { isSameTxn } from "../../../src/model/published/zab/txns.ts"
-import { judged, wrongModels } from "../../mutants/index.ts"
+import { createMutantCheck, propertyMutants } from "../../mutants/index.ts"
 import { deliveredBy, isBefore, positionOf } from "./delivered.ts"
 import { zabProperties } from "./index.ts"
 
@@ -28,9 +28,9 @@ test.each([
 
 /** The last state of the shortest trace of a mutant. */
 function brokenBy(property: string): ZabState {
-  const wrong = wrongModels.find((one) => one.property === property && one.system === "zookeeper/published")
+  const wrong = propertyMutants.find((one) => one.property === property && one.system === "zookeeper/published")
   if (wrong === undefined) throw new Error(`no wrong model of ${property}`)
-  const { model, property: checked } = judged(wrong, "wrong")
+  const { model, property: checked } = createMutantCheck(wrong, "wrong")
   const steps: readonly Step[] = exhaustive(model, [checked], { symmetry: true }).violation?.steps ?? []
   return replay(model, steps).states.at(-1) as ZabState
 }
@@ -38,7 +38,7 @@ function brokenBy(property: string): ZabState {
 type Sent = Readonly<{ zxid: number; value: number }>
 
 const sentIn = (state: ZabState, leader: string, epoch: number): readonly Sent[] =>
-  (state.proposalMsgsLog[Number(leader)] as readonly Proposal[])
+  (state.proposalMsgsLog[Number(leader)] as readonly ZabProposal[])
     .filter((one) => one.epoch === epoch)
     .map(({ zxid, data }) => ({ zxid, value: data }))
 

@@ -4,17 +4,17 @@ import { isSubscribed } from "../../../src/model/transactions/group/membership.t
 import { committedOffset } from "../../../src/model/transactions/group/offsets-log.ts"
 import type { LeaderLog } from "../../../src/model/transactions/logs.ts"
 import { visibleWrites } from "../../../src/model/transactions/partition/stable-offset.ts"
-import type { Transactional } from "../../../src/model/transactions/state.ts"
-import type { Transactions } from "../../../src/model/transactions/transactions.ts"
+import type { TransactionalState } from "../../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import { leaderLogs } from "../leaders.ts"
 import { isAvailable, isBlocked, isWritable } from "../outages.ts"
-import { abortedIn } from "../outcomes.ts"
+import { listAborted } from "../outcomes.ts"
 
 const inputsBelow = (offset: number): readonly number[] => upTo(offset).map((number) => number - 1)
 
 /** How many outputs of an input consumers can read. Without transactions: how often it has been processed. */
-function timesProcessed(transactions: Transactions, state: Transactional, input: number): number {
+function countProcessed(transactions: TransactionSetup, state: TransactionalState, input: number): number {
   const { rules, dataPartitions } = transactions
   if (rules.application !== "exactly-once") return state.history.group.processed[input] ?? 0
   const outputsIn = (log: LeaderLog): number =>
@@ -22,11 +22,11 @@ function timesProcessed(transactions: Transactions, state: Transactional, input:
   return Math.max(0, ...leaderLogs(transactions, state, dataPartitions[0] ?? "").map(outputsIn))
 }
 
-export const repeatedInput = (transactions: Transactions, state: Transactional): number | undefined =>
-  inputsBelow(transactions.rules.inputs).find((input) => timesProcessed(transactions, state, input) > 1)
+export const findRepeatedInput = (transactions: TransactionSetup, state: TransactionalState): number | undefined =>
+  inputsBelow(transactions.rules.inputs).find((input) => countProcessed(transactions, state, input) > 1)
 
 /** Whether the application has done its part for an input. A commit counts while its markers are in flight, but not once it is aborted. */
-const isDone = ({ history }: Transactional, input: number, aborted: readonly number[]): boolean =>
+const isDone = ({ history }: TransactionalState, input: number, aborted: readonly number[]): boolean =>
   input in history.group.processed ||
   Object.entries(history.begun).some(
     ([number, { called, writes }]) =>
@@ -36,8 +36,12 @@ const isDone = ({ history }: Transactional, input: number, aborted: readonly num
   )
 
 /** The first input below an offset that the application has not processed. */
-export function skippedBelow(transactions: Transactions, state: Transactional, offset: number): number | undefined {
-  const aborted = offset > 0 ? abortedIn(transactions, state, offsetsLog) : []
+export function findSkippedInput(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  offset: number,
+): number | undefined {
+  const aborted = offset > 0 ? listAborted(transactions, state, offsetsLog) : []
   return inputsBelow(offset).find((input) => !isDone(state, input, aborted))
 }
 
@@ -45,39 +49,39 @@ export function skippedBelow(transactions: Transactions, state: Transactional, o
 export const offsetInForce = ({ entries, highWatermark }: LeaderLog): number | undefined =>
   committedOffset(entries.slice(0, highWatermark))?.offset
 
-export function skippedByGroup(
-  transactions: Transactions,
-  state: Transactional,
+export function findSkippedByGroup(
+  transactions: TransactionSetup,
+  state: TransactionalState,
 ): { readonly input: number; readonly offset: number } | null {
   for (const log of leaderLogs(transactions, state, offsetsLog)) {
     const offset = offsetInForce(log) ?? 0
-    const input = skippedBelow(transactions, state, offset)
+    const input = findSkippedInput(transactions, state, offset)
     if (input !== undefined) return { input, offset }
   }
   return null
 }
 
-export const groupsSkipNothing = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const groupsSkipNothing = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "groups-skip-nothing",
     says: "The application has processed every input below the committed offset of its group",
     cites: ["offsets.start", "offsets.auto-commit", "offsets.rewind"],
-    broken: (state) => skippedByGroup(transactions, state),
+    broken: (state) => findSkippedByGroup(transactions, state),
   })
 
-export const processedOnce = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const processedOnce = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "processed-once",
     says: "Consumers can read at most one output for each input",
     cites: ["offsets.in-transaction", "offsets.member-check", "offsets.stable-fetch"],
     broken(state) {
-      const input = repeatedInput(transactions, state)
-      return input === undefined ? null : { input, times: timesProcessed(transactions, state, input) }
+      const input = findRepeatedInput(transactions, state)
+      return input === undefined ? null : { input, times: countProcessed(transactions, state, input) }
     },
   })
 
 /** Whether an instance of the application runs, and the partitions that it needs are available. */
-export function groupCanWork(transactions: Transactions, state: Transactional): boolean {
+export function groupCanWork(transactions: TransactionSetup, state: TransactionalState): boolean {
   const { members, rules, dataPartitions } = transactions
   if (!members.some((member) => isSubscribed(state, member))) return false
   if (members.some((member) => isBlocked(transactions, state, member))) return false
@@ -86,14 +90,14 @@ export function groupCanWork(transactions: Transactions, state: Transactional): 
     : isWritable(transactions, state, offsetsLog)
 }
 
-export const everyInputIsProcessed = (transactions: Transactions): Property<Transactional> =>
-  afterHealing<Transactional>({
+export const everyInputIsProcessed = (transactions: TransactionSetup): Property<TransactionalState> =>
+  afterHealing<TransactionalState>({
     name: "every-input-is-processed",
     says: "Once faults stop, every input has its output, if an application instance still runs",
     cites: ["offsets.application", "offsets.rewind", "offsets.lost-partition"],
     broken(state) {
       if (!groupCanWork(transactions, state)) return null
-      const input = inputsBelow(transactions.rules.inputs).find((one) => timesProcessed(transactions, state, one) === 0)
+      const input = inputsBelow(transactions.rules.inputs).find((one) => countProcessed(transactions, state, one) === 0)
       return input === undefined ? null : { input }
     },
   })

@@ -1,14 +1,14 @@
 import { afterHealing, always, type Property } from "../../../src/engine/index.ts"
 import { offsetsLog } from "../../../src/model/transactions/entries.ts"
 import { isSubscribed } from "../../../src/model/transactions/group/membership.ts"
-import { assignmentIn, hasPendingOffset } from "../../../src/model/transactions/group/offsets-log.ts"
-import type { Transactional } from "../../../src/model/transactions/state.ts"
-import type { Transactions } from "../../../src/model/transactions/transactions.ts"
+import { findAssignment, hasPendingOffset } from "../../../src/model/transactions/group/offsets-log.ts"
+import type { TransactionalState } from "../../../src/model/transactions/state.ts"
+import type { TransactionSetup } from "../../../src/model/transactions/transactions.ts"
 import { latestLog, leaderLogs } from "../leaders.ts"
 import { groupCanWork } from "./inputs.ts"
 
-export const removedMembersCommitNothing = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const removedMembersCommitNothing = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "removed-members-commit-nothing",
     says: "The group coordinator appends no offset of a member from an earlier generation",
     cites: ["offsets.commit", "offsets.member-check"],
@@ -18,15 +18,15 @@ export const removedMembersCommitNothing = (transactions: Transactions): Propert
           const content = entry?.content
           if (content?.kind !== "offset") continue
           const { member, generation, offset } = content
-          const present = assignmentIn(entries.slice(0, at)).generation
+          const present = findAssignment(entries.slice(0, at)).generation
           if (generation < present) return { member, generation, present, offset }
         }
       return null
     },
   })
 
-export const acknowledgedOffsetsSurvive = (transactions: Transactions): Property<Transactional> =>
-  always<Transactional>({
+export const acknowledgedOffsetsSurvive = (transactions: TransactionSetup): Property<TransactionalState> =>
+  always<TransactionalState>({
     name: "acknowledged-offsets-survive",
     says: "Every later group coordinator has the record of an acknowledged offset",
     cites: ["offsets.coordinator", "offsets.deposed-coordinator"],
@@ -38,8 +38,8 @@ export const acknowledgedOffsetsSurvive = (transactions: Transactions): Property
     },
   })
 
-export const groupsGoOn = (transactions: Transactions): Property<Transactional> =>
-  afterHealing<Transactional>({
+export const groupsGoOn = (transactions: TransactionSetup): Property<TransactionalState> =>
+  afterHealing<TransactionalState>({
     name: "groups-go-on",
     says: "Once faults stop, no offset stays pending, and only the owner of the input partition reads it",
     cites: ["offsets.in-transaction", "offsets.stable-fetch", "offsets.membership"],
@@ -47,12 +47,12 @@ export const groupsGoOn = (transactions: Transactions): Property<Transactional> 
       const log = latestLog(transactions, state, offsetsLog)
       if (log === null || !groupCanWork(transactions, state)) return null
       if (hasPendingOffset(log.entries)) return { what: "a pending offset" }
-      const { owner } = assignmentIn(log.entries)
-      const readers = readersIn(transactions, state)
+      const { owner } = findAssignment(log.entries)
+      const readers = listReaders(transactions, state)
       return readers.length === 1 && readers[0] === owner ? null : { what: "wrong readers", owner, readers }
     },
   })
 
 /** The running members that have a position in the input partition. */
-export const readersIn = ({ members }: Transactions, state: Transactional): readonly number[] =>
+export const listReaders = ({ members }: TransactionSetup, state: TransactionalState): readonly number[] =>
   members.filter((member) => isSubscribed(state, member) && (state.members[member]?.position ?? null) !== null)

@@ -1,7 +1,7 @@
 import type { ReleaseProfiles } from "../../driver/release.ts"
 import { isHierarchicalQuorum, majority } from "../../model/quorum/index.ts"
 import { upTo } from "../../model/up-to.ts"
-import { seatsOf } from "../../model/zookeeper/groups.ts"
+import { readVoterWeights } from "../../model/zookeeper/groups.ts"
 import type { Cluster, Metadata, TopicSettings } from "./cluster.ts"
 import type { ObservedPartition } from "./files/setting.ts"
 
@@ -99,7 +99,7 @@ export function racksOf(layout: Pick<Layout, "servers">): ReadonlyMap<string, re
 export function isQuorumIn({ metadata }: Pick<Layout, "metadata">, servers: Iterable<Server>): boolean {
   const present = [...servers].flatMap(({ seat }) => seat ?? [])
   if (metadata.kind === "kraft") return present.length >= majority(metadata.controllers)
-  const seats = seatsOf(metadata)
+  const seats = readVoterWeights(metadata)
   const voters = upTo(metadata.servers).map((id) => ({ id, group: 1, weight: 1, ...seats?.[id] }))
   return isHierarchicalQuorum(present, voters)
 }

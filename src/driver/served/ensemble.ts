@@ -6,21 +6,27 @@ import { electLeader, followerJoins, followerLeaves, leaderStepsDown } from "../
 import { nextZxid } from "../../model/zookeeper/atomic/next-zxid.ts"
 import { applyCommitted } from "../../model/zookeeper/atomic/requests.ts"
 import { serveConnect } from "../../model/zookeeper/atomic/serve-connect.ts"
-import { soundBehaviour as behaviour } from "../../model/zookeeper/behaviour/index.ts"
+import { defaultZooKeeperBehaviour as behaviour } from "../../model/zookeeper/behaviour/index.ts"
 import { ephemeralsOf } from "../../model/zookeeper/data/tree.ts"
 import type { Zxid } from "../../model/zookeeper/data/zxid.ts"
-import { type Ensemble, serverIds } from "../../model/zookeeper/ensemble.ts"
+import { type EnsembleSetup, serverIds } from "../../model/zookeeper/ensemble.ts"
 import { leaderFor, leaderServer } from "../../model/zookeeper/leaders.ts"
 import type { ZkMessage } from "../../model/zookeeper/messages.ts"
-import { addVisitor, channelTo, openState, takeSnapshots, type Visitor } from "../../model/zookeeper/served/state.ts"
-import { type OpenWrite, prepareWrites, type WriteOutcome } from "../../model/zookeeper/served/writes.ts"
+import {
+  addServedClient,
+  channelTo,
+  createServedState,
+  type ServedZkClient,
+  takeSnapshots,
+} from "../../model/zookeeper/served/state.ts"
+import { prepareWrites, type ServedZkWrite, type WriteOutcome } from "../../model/zookeeper/served/writes.ts"
 import { serverOf } from "../../model/zookeeper/servers.ts"
 import {
-  type Path,
+  type DataTree,
   type SessionId,
   serverProcess,
-  type Tree,
-  type Txn,
+  type ZkTxn,
+  type ZnodePath,
   type ZooKeeperDraft,
   type ZooKeeperState,
 } from "../../model/zookeeper/state.ts"
@@ -28,7 +34,7 @@ import { invariant } from "../../support/errors.ts"
 import { runRounds } from "./rounds.ts"
 
 /** Whether there is room for a transaction. If so, it is committed. */
-export type TxnAdmissionCheck = (before: Tree, txn: Txn) => boolean
+export type TxnAdmissionCheck = (before: DataTree, txn: ZkTxn) => boolean
 
 /** Runs the model of ZooKeeper (`grain: atomic`) for real clients. It has no clock: between two calls, the ensemble is at rest. */
 export class EnsembleDriver {
@@ -36,12 +42,12 @@ export class EnsembleDriver {
   readonly state: ZooKeeperDraft
   readonly #steps: readonly Action<ZooKeeperState>[]
   readonly #admits: TxnAdmissionCheck
-  #tree: Tree
+  #tree: DataTree
 
   constructor(servers: number, admits: TxnAdmissionCheck) {
-    const ensemble: Ensemble = { servers, clients: [], behaviour }
+    const ensemble: EnsembleSetup = { servers, clients: [], behaviour }
     this.ids = serverIds(servers)
-    this.state = openState(ensemble)
+    this.state = createServedState(ensemble)
     this.#steps = [applyCommitted, followerLeaves, leaderStepsDown, followerJoins, electLeader].map((of) =>
       of(ensemble),
     )
@@ -55,7 +61,7 @@ export class EnsembleDriver {
   }
 
   /** The tree of the latest leader. */
-  get tree(): Tree {
+  get tree(): DataTree {
     return this.#tree
   }
 
@@ -64,14 +70,14 @@ export class EnsembleDriver {
   }
 
   /** Undefined once the server has closed the connection. */
-  connectionOf({ name, server }: Visitor): ZooKeeperDraft["servers"][number]["connections"][string] | undefined {
+  connectionOf({ name, server }: ServedZkClient): ZooKeeperDraft["servers"][number]["connections"][string] | undefined {
     return this.server(server).connections[name]
   }
 
   /** Opens or resumes a session. A server that has no leader, or is behind the client, does not respond. */
-  connect(client: Visitor, session: SessionId | null, lastZxidSeen: Zxid): ZkMessage | undefined {
+  connect(client: ServedZkClient, session: SessionId | null, lastZxidSeen: Zxid): ZkMessage | undefined {
     const { name, server } = client
-    addVisitor(this.state, client)
+    addServedClient(this.state, client)
     if (leaderFor(this.state, server) === null) return undefined
     serveConnect(this.state, behaviour, server, name, { kind: "ConnectRequest", session, lastZxidSeen, watches: [] })
     this.settle()
@@ -79,13 +85,13 @@ export class EnsembleDriver {
   }
 
   /** Commits all writes or none. Only the leader itself writes without a session. */
-  write(session: SessionId | null, writes: readonly OpenWrite[], time: number): WriteOutcome {
+  write(session: SessionId | null, writes: readonly ServedZkWrite[], time: number): WriteOutcome {
     const { txn, ...outcome } = prepareWrites(this.tree, writes, { session, zxid: this.#nextZxid(), time })
     return this.#commit(txn) ? outcome : { written: [], error: "QuotaExceeded" }
   }
 
   /** The connections of the session are closed, except that of a client that waits for the response. */
-  endSession(session: SessionId, requester?: Visitor): void {
+  endSession(session: SessionId, requester?: ServedZkClient): void {
     const deletes = ephemeralsOf(this.tree, session).map(newDeleteWrite)
     const { txn } = prepareWrites(this.tree, deletes, { session, zxid: this.#nextZxid(), time: 0 })
     this.#commit({ ...txn, session: { id: session, opened: null } }, requester)
@@ -124,7 +130,7 @@ export class EnsembleDriver {
     return nextZxid(this.server(this.#writer()))
   }
 
-  #commit(txn: Txn, requester?: Visitor): boolean {
+  #commit(txn: ZkTxn, requester?: ServedZkClient): boolean {
     if (!this.#admits(this.tree, txn)) return false
     const leader = this.#writer()
     const isCommitted = commit(this.state, behaviour, requester?.server ?? leader, leader, txn, requester?.name)
@@ -134,4 +140,4 @@ export class EnsembleDriver {
   }
 }
 
-export const newDeleteWrite = (path: Path): OpenWrite => ({ op: "delete", path, version: -1 })
+export const newDeleteWrite = (path: ZnodePath): ServedZkWrite => ({ op: "delete", path, version: -1 })

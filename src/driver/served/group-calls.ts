@@ -1,6 +1,6 @@
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { CoordinatorRules } from "../../model/groups/coordinator/behaviour.ts"
-import type { Ticket } from "../../model/groups/coordinator/group.ts"
+import type { ConnectionId } from "../../model/groups/coordinator/group.ts"
 import type { ConsumerCodec, GroupContext } from "../../model/groups/coordinator/operation.ts"
 import type { GroupEntry, PendingCommit } from "../../model/groups/coordinator/records.ts"
 import type { GroupInput, GroupResponse } from "../../model/groups/coordinator/requests.ts"
@@ -33,7 +33,7 @@ export class GroupRequestDriver {
   readonly #shards = new Map<BrokerId, GroupShard>()
   readonly #cluster: ServedModel
   readonly #host: Host
-  readonly #pending = new PendingRequests<Ticket, GroupResponse<ServedOffsetCommit>>()
+  readonly #pending = new PendingRequests<ConnectionId, GroupResponse<ServedOffsetCommit>>()
   /** The topics that each coordinator has seen last. */
   readonly #topics = new WeakMap<GroupShard, MetadataImage["topics"]>()
   #count = 0
@@ -58,9 +58,9 @@ export class GroupRequestDriver {
     const shard = this.#shards.get(broker)
     if (shard === undefined) return Promise.resolve({ error: "NOT_COORDINATOR" })
     this.#count += 1
-    const ticket = `${this.#count}`
-    const response = this.#pending.wait(ticket, broker)
-    shard.execute(groupId, input, { ...more, ticket })
+    const connectionId = `${this.#count}`
+    const response = this.#pending.wait(connectionId, broker)
+    shard.execute(groupId, input, { ...more, connectionId })
     return response
   }
 

@@ -15,7 +15,7 @@ import {
 } from "../../model/served/cluster.ts"
 import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
 import { cleanLogs } from "../../model/served/log-cleaner.ts"
-import { type Marker, offsetsLog } from "../../model/transactions/entries.ts"
+import { offsetsLog, type TxnMarker } from "../../model/transactions/entries.ts"
 import { cached } from "../../support/collections.ts"
 import { ControlPlaneDriver } from "./control.ts"
 import { GroupRequestDriver } from "./group-calls.ts"
@@ -33,7 +33,7 @@ export interface ServedDriverHost {
   /** Whether the controller fences a silent broker at once. Otherwise `ExpireLostSession` waits for a timer. */
   readonly fencesAtOnce: boolean
   /** Gives a marker the number of a batch. */
-  numberOf(marker: Marker): number
+  numberOf(marker: TxnMarker): number
   /** A partition may have changed. Null stands for brokers and metadata. */
   changed(partition: PartitionName | null): void
   /** The cluster cannot come to rest, because it repeats the same steps. */

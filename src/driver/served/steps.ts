@@ -3,7 +3,7 @@ import type { ReplicaPair } from "../../model/broker/actions/participants.ts"
 import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import type { VoterId } from "../../model/kraft/quorum/voters.ts"
 import type { ServedModel, ServedState } from "../../model/served/cluster.ts"
-import type { Place } from "../../model/transactions/coordinator/writes.ts"
+import type { CoordinatorAndId } from "../../model/transactions/coordinator/writes.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { invariant } from "../../support/errors.ts"
 
@@ -43,7 +43,7 @@ type ReplicationSteps = Record<`Handle${FollowerRequest}${"" | "Response"}`, Rep
 type TransactionSteps = Record<"HandleInitProducerId" | "HandleAddPartitions" | "HandleEndTxn", OfCall & OfBroker> &
   Record<"ReceiveRecord" | "VerifyPartition" | "AppendMarker", OfCall & OfBroker> &
   Record<"AppendVerifiedRecord" | "AcknowledgeAppend" | "SkipUnknownPartition", OfCall> &
-  Record<"ApplyTransactionState" | "CompleteTransaction" | "TimeOutTransaction", Place> &
+  Record<"ApplyTransactionState" | "CompleteTransaction" | "TimeOutTransaction", CoordinatorAndId> &
   Record<"LoadCoordinator", OfBroker>
 
 /** All actions that a served cluster takes. */

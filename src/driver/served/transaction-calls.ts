@@ -4,16 +4,21 @@ import { rejectAtRest, rejectOnArrival } from "../../model/served/retriable-erro
 import { send } from "../../model/transactions/calls.ts"
 import { isBusy } from "../../model/transactions/coordinator/decision.ts"
 import { newIdentity } from "../../model/transactions/coordinator/init-producer-id.ts"
-import type { Place } from "../../model/transactions/coordinator/writes.ts"
-import type { Identity, TransactionalId } from "../../model/transactions/entries.ts"
-import type { CoordinatorRequest, OutsideAnswer, Produce, WriteTxnMarkers } from "../../model/transactions/requests.ts"
+import type { CoordinatorAndId } from "../../model/transactions/coordinator/writes.ts"
+import type { ProducerIdAndEpoch, TransactionalId } from "../../model/transactions/entries.ts"
+import type {
+  CoordinatorRequest,
+  ExternalTxnResponse,
+  TxnProduce,
+  WriteTxnMarkers,
+} from "../../model/transactions/requests.ts"
 import { forgetEndedLeaderships } from "../../model/transactions/resignations.ts"
 import type { CallName } from "../../model/transactions/state.ts"
 import { outsideCall } from "../../model/transactions/transactions.ts"
 import { type ServedSteps, tryStep } from "./steps.ts"
 import { PendingRequests } from "./tickets.ts"
 
-export interface TransactionCallResult extends OutsideAnswer {
+export interface TransactionCallResult extends ExternalTxnResponse {
   /** The offset of the last record of the appended batch. */
   readonly lastOffset?: number
 }
@@ -39,7 +44,7 @@ export class TransactionRequestDriver {
   }
 
   /** A request arrives at a broker. The response comes while the cluster settles. */
-  submit(broker: BrokerId, request: CoordinatorRequest | Produce | WriteTxnMarkers): Promise<TransactionCallResult> {
+  submit(broker: BrokerId, request: CoordinatorRequest | TxnProduce | WriteTxnMarkers): Promise<TransactionCallResult> {
     this.#count += 1
     const call = outsideCall(this.#count)
     send(this.#cluster.state, call, Object.freeze(request))
@@ -49,11 +54,11 @@ export class TransactionRequestDriver {
     return Promise.resolve(rejectOnArrival(this.#cluster, broker, request))
   }
 
-  newIdentity(): Identity {
+  newIdentity(): ProducerIdAndEpoch {
     return newIdentity(this.#cluster.state)
   }
 
-  timeOut(place: Place): void {
+  timeOut(place: CoordinatorAndId): void {
     this.#busy.add(place.id)
     tryStep(this.#cluster, "TimeOutTransaction", place)
   }

@@ -12,7 +12,7 @@ import { lastVersionOf, type Voter, type VoterId, voterIn } from "../../model/kr
 import type { MetadataImage } from "../../model/kraft/state.ts"
 import { connected } from "../../model/network/channels.ts"
 import { outsideClient, type ServedModel } from "../../model/served/cluster.ts"
-import type { Coordinator } from "../../model/transactions/state.ts"
+import type { TxnCoordinator } from "../../model/transactions/state.ts"
 import { isPossible, type ServedEvents } from "./steps.ts"
 
 /** The metadata log and its readers. Each offset is one past the last batch, as in DescribeQuorum. */
@@ -83,7 +83,7 @@ export class ServedClusterView {
     return readRecord(kafka, this.#cluster.state, broker, fetch)
   }
 
-  transactionCoordinator(broker: BrokerId): Coordinator | null {
+  transactionCoordinator(broker: BrokerId): TxnCoordinator | null {
     return this.#cluster.state.coordinators[broker] ?? null
   }
 

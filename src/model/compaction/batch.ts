@@ -1,4 +1,4 @@
-import type { Result } from "../transactions/entries.ts"
+import type { TxnResult } from "../transactions/entries.ts"
 
 /** A null value is a tombstone. */
 export interface KeyedRecord {
@@ -14,7 +14,7 @@ export interface KeyedBatch {
   readonly records: readonly KeyedRecord[]
   readonly producer?: { readonly id: string; readonly epoch: number; readonly isTransactional: boolean }
   /** Only in a control batch, whose one record is the marker. */
-  readonly marker?: Result
+  readonly marker?: TxnResult
   /** From this time on, the cleaner may remove its tombstones or its marker (KIP-534). Followers replicate it. */
   readonly deleteHorizon?: number
 }
@@ -27,5 +27,5 @@ export interface AbortedRange {
 }
 
 /** An empty control batch has lost its marker, and ends no transaction. */
-export const markerIn = ({ marker, records }: KeyedBatch): Result | undefined =>
+export const markerIn = ({ marker, records }: KeyedBatch): TxnResult | undefined =>
   records.length > 0 ? marker : undefined

@@ -1,7 +1,7 @@
 import { castDraft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import { type Action, action, type Visible } from "../../engine/model.ts"
-import type { Result } from "../transactions/entries.ts"
+import type { TxnResult } from "../transactions/entries.ts"
 import { upTo } from "../up-to.ts"
 import type { KeyedBatch } from "./batch.ts"
 import type { CompactionConfig } from "./config.ts"
@@ -42,7 +42,7 @@ export function clientActions(config: CompactionConfig): readonly Action<Compact
       },
       effect: (draft, { producer, ...writes }) => write(config, draft, producer, writes),
     }),
-    action<CompactedPartition, CompactionProducer & { readonly result: Result }>("EndTransaction", {
+    action<CompactedPartition, CompactionProducer & { readonly result: TxnResult }>("EndTransaction", {
       kind: "protocol",
       cites: ["compaction.markers"],
       choices: eachProducer(config, "transactional").flatMap((one) =>
@@ -103,7 +103,7 @@ function write(
   draft: PartitionDraft,
   producer: number,
   { deletes, puts }: Writes,
-  marker?: Result,
+  marker?: TxnResult,
 ): void {
   const type = config.kafka.producers[producer - 1]
   const first = logOf(draft).end

@@ -12,7 +12,7 @@ export type Assignor = (partitions: readonly PartitionName[], members: readonly 
 const wants = ({ topics }: Pick<Subscription, "topics">, partition: PartitionName): boolean =>
   topics.includes(topicOf(partition))
 
-export const subscribedAmong = (
+export const filterSubscribed = (
   partitions: readonly PartitionName[],
   members: readonly Pick<Subscription, "topics">[],
 ): PartitionName[] => partitions.filter((partition) => members.some((member) => wants(member, partition)))

@@ -2,19 +2,19 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import { topicOf } from "../broker/names.ts"
 import { readMetadata } from "./codec.ts"
-import { type ConsumerSettings, shareAssignor } from "./config.ts"
-import type { Group, Identity } from "./coordinator/group.ts"
+import { type GroupConsumerSettings, shareAssignor } from "./config.ts"
+import type { GroupMetadata, MemberIdentity } from "./coordinator/group.ts"
 import { beginExemption, endExemption } from "./faults.ts"
-import { note } from "./history.ts"
-import { consumerOf, type Grouped, type GroupWorld, groupAt, union } from "./state.ts"
+import { noteIncident } from "./history.ts"
+import { consumerOf, type GroupModelState, type GroupSetup, groupAt, union } from "./state.ts"
 
 // Some incidents are expected if they have a cause. It is tested when the incident happens, and the incident is then not noted,
 // so it cannot hide a later one. These tests use none of the coordinator's rules, because they would share its bugs.
 
 interface Subject {
-  readonly draft: Draft<Grouped>
+  readonly draft: Draft<GroupModelState>
   readonly name: string
-  readonly settings: ConsumerSettings
+  readonly settings: GroupConsumerSettings
 }
 
 /** Call it before a process starts. A predecessor that sent no leave request may still be a member. */
@@ -32,18 +32,18 @@ function hasEndedSilently({ draft, name, settings }: Subject): boolean {
   return status === "crashed" || status === "failed" || (status === "closed" && settings.instanceId !== undefined)
 }
 
-const isOfFormerProcess = ({ history }: Grouped, id: string): boolean =>
+const isOfFormerProcess = ({ history }: GroupModelState, id: string): boolean =>
   Number(id.slice(id.lastIndexOf(".") + 1)) <= (history.formerIds[consumerOf(id)] ?? 0)
 
 /** A consumer has lost its partitions, or a commit was rejected for good. */
 export function noteDropped(it: Subject, what: string): void {
-  if (!it.draft.history.displaced.includes(it.name)) note(it.draft, "dropped", { consumer: it.name, what })
+  if (!it.draft.history.displaced.includes(it.name)) noteIncident(it.draft, "dropped", { consumer: it.name, what })
 }
 
 /** Whether a timer had to expire: it waited for a process that cannot reach it now, or for a member that no process could remove. */
 export function isTimeoutExplained(
-  { config, log }: GroupWorld,
-  draft: Draft<Grouped>,
+  { config, log }: GroupSetup,
+  draft: Draft<GroupModelState>,
   broker: BrokerId,
   ids: readonly string[],
 ): boolean {
@@ -52,7 +52,7 @@ export function isTimeoutExplained(
   if (ids.length === 0) return isDeposed ? config.group.maxSize !== undefined : draft.history.isJoinPhaseFull
   return ids.some((id) => {
     const name = consumerOf(id)
-    const it = { draft, name, settings: config.consumers[name] as ConsumerSettings }
+    const it = { draft, name, settings: config.consumers[name] as GroupConsumerSettings }
     const isStalled = draft.consumers[name]?.status === "paused" || draft.consumers[name]?.isOverdue
     const isElsewhere = (draft.connections[name]?.broker ?? broker) !== broker
     // A deposed coordinator does not learn that a consumer has left, or has got a new id, at its successor.
@@ -69,7 +69,7 @@ export function isTimeoutExplained(
 }
 
 /** Expiry explains a missing offset only if no member subscribes to its topic. */
-export function hasSubscriber(group: Group | null, partition: PartitionName): boolean {
+export function hasSubscriber(group: GroupMetadata | null, partition: PartitionName): boolean {
   const subscriptions =
     group?.type === "classic"
       ? group.members.flatMap(({ protocols }) => protocols.map(({ metadata }) => readMetadata(metadata)))
@@ -77,7 +77,7 @@ export function hasSubscriber(group: Group | null, partition: PartitionName): bo
   return subscriptions.some(({ topics }) => topics.includes(topicOf(partition)))
 }
 
-type Cause = (world: GroupWorld, state: Grouped, name: string, members: readonly Identity[]) => boolean
+type Cause = (setup: GroupSetup, state: GroupModelState, name: string, members: readonly MemberIdentity[]) => boolean
 
 const hasRival: Cause = ({ config }, state, name, members) =>
   members.some(
@@ -98,14 +98,14 @@ const causes: Readonly<Record<string, Cause>> = {
 
 /** Tests the cause of a fatal error when the coordinator sends it. The group may change before the response arrives. */
 export function noteResponse(
-  world: GroupWorld,
-  draft: Draft<Grouped>,
+  setup: GroupSetup,
+  draft: Draft<GroupModelState>,
   broker: BrokerId,
   name: string,
   error: string,
 ): void {
-  if (!world.log.isLatest(draft, broker)) beginExemption(draft, "displaced", name)
-  const hasCause = causes[error]?.(world, draft, name, groupAt(draft, broker).group?.members ?? [])
+  if (!setup.log.isLatest(draft, broker)) beginExemption(draft, "displaced", name)
+  const hasCause = causes[error]?.(setup, draft, name, groupAt(draft, broker).group?.members ?? [])
   if (hasCause === undefined) return
   if (hasCause) draft.history.refusals[name] = error
   else delete draft.history.refusals[name]
@@ -115,6 +115,6 @@ export function noteResponse(
 export function noteFatal({ draft, name }: Subject, error: string): void {
   const { history } = draft
   if (history.refusals[name] === error) history.expectedErrors = union(history.expectedErrors, [error])
-  else note(draft, "fatal", { consumer: name, error })
+  else noteIncident(draft, "fatal", { consumer: name, error })
   delete history.refusals[name]
 }

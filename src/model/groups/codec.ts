@@ -1,12 +1,12 @@
 import type { PartitionName, TopicName } from "../broker/ids.ts"
 import type { Subscription } from "./assignors.ts"
-import { type Group, type Identity, partitionsIn } from "./coordinator/group.ts"
+import { type GroupMetadata, type MemberIdentity, partitionsIn } from "./coordinator/group.ts"
 import type { ConsumerCodec } from "./coordinator/operation.ts"
 
-const listIn = (text = ""): readonly string[] => (text === "" ? [] : text.split(","))
+const parseList = (text = ""): readonly string[] => (text === "" ? [] : text.split(","))
 
 /** The metadata of a classic member. Real clients send bytes; the model's send text that a trace can show. */
-export const metadataText = (
+export const encodeMetadata = (
   topics: readonly TopicName[],
   owned: readonly PartitionName[],
   claims: readonly PartitionName[],
@@ -17,25 +17,30 @@ export function readMetadata(
   text: string,
 ): Subscription & { readonly claims: readonly PartitionName[]; readonly generation: number } {
   const [topics, owned, claims, generation] = text.split("|")
-  return { topics: listIn(topics), owned: listIn(owned), claims: listIn(claims), generation: Number(generation) }
+  return {
+    topics: parseList(topics),
+    owned: parseList(owned),
+    claims: parseList(claims),
+    generation: Number(generation),
+  }
 }
 
 export const textCodec = {
   subscriptionOf: readMetadata,
-  partitionsOf: listIn,
+  partitionsOf: parseList,
   assignmentOf: (partitions) => partitions.join(),
 } satisfies ConsumerCodec
 
 /** Each member with the partitions that the coordinator counts as its own. */
-export const holdersIn = (
-  group: Group | null | undefined,
-): readonly (Identity & { readonly epoch: number; readonly held: readonly PartitionName[] })[] =>
+export const listHolders = (
+  group: GroupMetadata | null | undefined,
+): readonly (MemberIdentity & { readonly epoch: number; readonly held: readonly PartitionName[] })[] =>
   group?.type === "classic"
     ? group.members.map(({ memberId, instanceId, assignment }) => ({
         memberId,
         instanceId,
         epoch: group.generation,
-        held: listIn(assignment),
+        held: parseList(assignment),
       }))
     : (group?.members ?? []).map(({ memberId, instanceId, epoch, assigned, revoking }) => ({
         memberId,

@@ -138,11 +138,12 @@ export function checkConsumers({ kafka, consumers }: GroupsConfig, context: z.Re
     if (length < 1 || length > namesMax) refuse(`expected 1 to ${namesMax} of them, found ${length}`, ...path)
   }
   for (const [name, one] of Object.entries(consumers))
-    for (const [key, message] of mistakesOf(one, Object.keys(kafka.topics))) refuse(message, "consumers", name, key)
+    for (const [key, message] of validateConsumer(one, Object.keys(kafka.topics)))
+      refuse(message, "consumers", name, key)
 }
 
-function mistakesOf(
-  one: ConsumerSettings,
+function validateConsumer(
+  one: GroupConsumerSettings,
   topics: readonly string[],
 ): readonly (readonly [key: string, message: string])[] {
   const isKafkajs = one.client === "kafkajs"
@@ -172,16 +173,16 @@ function mistakesOf(
 }
 
 export type GroupsConfig = z.output<typeof sections>
-export type ConsumerSettings = z.output<typeof consumer>
+export type GroupConsumerSettings = z.output<typeof consumer>
 
-const usualAssignors = {
+const defaultAssignors = {
   java: ["range", "cooperative-sticky"],
   librdkafka: ["range", "roundrobin"],
   kafkajs: ["RoundRobinAssigner"],
 }
 
-export const assignorsOf = ({ assignors, client }: ConsumerSettings): readonly string[] =>
-  assignors ?? usualAssignors[client]
+export const assignorsOf = ({ assignors, client }: GroupConsumerSettings): readonly string[] =>
+  assignors ?? defaultAssignors[client]
 
 /** Whether the classic consumers among these have an assignor in common, and so can be members together. */
 export function shareAssignor({ consumers }: GroupsConfig, names: readonly string[] = Object.keys(consumers)): boolean {
@@ -190,11 +191,11 @@ export function shareAssignor({ consumers }: GroupsConfig, names: readonly strin
 }
 
 /** A classic consumer keeps its partitions during a rebalance only if all its assignors allow that. */
-export const isCooperative = ({ assignors }: ConsumerSettings): boolean =>
+export const isCooperative = ({ assignors }: GroupConsumerSettings): boolean =>
   assignors?.every((one) => one === "cooperative-sticky") ?? false
 
 /** The partitions of all topics, each with so many added. */
-export const partitionsOfTopics = ({ kafka }: GroupsConfig, added = 0): PartitionName[] =>
+export const listPartitions = ({ kafka }: GroupsConfig, added = 0): PartitionName[] =>
   Object.entries(kafka.topics)
     .flatMap(([topic, { partitions }]) => upTo(partitions + added).map((number) => partitionName(topic, number - 1)))
     .sort()

@@ -2,18 +2,18 @@ import type { Draft } from "immer"
 import { sameData } from "../../engine/data.ts"
 import { current } from "../../engine/draft/index.ts"
 import type { BrokerId } from "../broker/ids.ts"
-import { holdersIn } from "./codec.ts"
-import type { Group, Identity } from "./coordinator/group.ts"
+import { listHolders } from "./codec.ts"
+import type { GroupMetadata, MemberIdentity } from "./coordinator/group.ts"
 import type { GroupEntry } from "./coordinator/records.ts"
 import type { GroupInput } from "./coordinator/requests.ts"
 import { noteUnsaved } from "./history.ts"
 import {
-  type Connection,
-  type Consumer,
+  type CoordinatorConnection,
   consumerOf,
   type GroupCall,
-  type Grouped,
-  type GroupWorld,
+  type GroupConsumer,
+  type GroupModelState,
+  type GroupSetup,
   groupAt,
   latestGroup,
   union,
@@ -24,16 +24,16 @@ import {
 
 type Exemption = "displaced" | "missedEpoch" | "orphanedIds" | "evicted"
 
-export function beginExemption({ history }: Draft<Grouped>, list: Exemption, one: string): void {
+export function beginExemption({ history }: Draft<GroupModelState>, list: Exemption, one: string): void {
   if (one !== "" && !history[list].includes(one)) history[list] = union(history[list], [one])
 }
 
-export function endExemption({ history }: Draft<Grouped>, list: Exemption, one: string): void {
+export function endExemption({ history }: Draft<GroupModelState>, list: Exemption, one: string): void {
   if (history[list].includes(one)) history[list] = without(history[list], [one])
 }
 
 /** Affects the consumer only if its present process has this member id. */
-export function noteDisplaced(draft: Draft<Grouped>, id: string): void {
+export function noteDisplaced(draft: Draft<GroupModelState>, id: string): void {
   if (id !== "" && draft.consumers[consumerOf(id)]?.memberId === id) beginExemption(draft, "displaced", consumerOf(id))
 }
 
@@ -42,15 +42,15 @@ const leavingId = (input: GroupInput): string =>
     ? input.memberId
     : ""
 
-const membersOf = (group: Group | null): readonly Identity[] => group?.members ?? []
-const memberIn = (group: Group | null, id: string): Identity | undefined =>
+const membersOf = (group: GroupMetadata | null): readonly MemberIdentity[] => group?.members ?? []
+const memberIn = (group: GroupMetadata | null, id: string): MemberIdentity | undefined =>
   membersOf(group).find(({ memberId }) => memberId === id)
-const epochIn = (group: Group | null, id: string): number | undefined =>
-  holdersIn(group).find(({ memberId }) => memberId === id)?.epoch
+const epochIn = (group: GroupMetadata | null, id: string): number | undefined =>
+  listHolders(group).find(({ memberId }) => memberId === id)?.epoch
 
 /** No consumer retries a leave request. KIP-848 tolerates one lost response with a new epoch, but not two in a row. */
 export function noteLostCall(
-  draft: Draft<Grouped>,
+  draft: Draft<GroupModelState>,
   name: string,
   broker: BrokerId | null,
   { request, response }: GroupCall,
@@ -64,7 +64,12 @@ export function noteLostCall(
 }
 
 /** A late request can change or add a member without its consumer's knowledge, or lower an offset. */
-export function noteLateRequest(draft: Draft<Grouped>, name: string, before: GroupEntry, after: GroupEntry): void {
+export function noteLateRequest(
+  draft: Draft<GroupModelState>,
+  name: string,
+  before: GroupEntry,
+  after: GroupEntry,
+): void {
   const id = draft.consumers[name]?.memberId ?? ""
   const viewIn = ({ group }: GroupEntry): unknown => [memberIn(group, id), epochIn(group, id)]
   if (!sameData(viewIn(before), viewIn(after))) noteDisplaced(draft, id)
@@ -76,12 +81,12 @@ export function noteLateRequest(draft: Draft<Grouped>, name: string, before: Gro
 
 /** A join displaces another process with its instance id. A full classic group removes the member that joins last. */
 export function noteMembership(
-  { config, log }: GroupWorld,
-  draft: Draft<Grouped>,
+  { config, log }: GroupSetup,
+  draft: Draft<GroupModelState>,
   broker: BrokerId,
   input: GroupInput,
-  before: Group | null,
-  after: Group | null,
+  before: GroupMetadata | null,
+  after: GroupMetadata | null,
 ): void {
   const isJoining = after?.type === "classic" && after.state === "PreparingRebalance"
   const { maxSize } = config.group
@@ -99,10 +104,14 @@ export function noteMembership(
 }
 
 /** A classic group is written only when a rebalance ends. So a new coordinator lacks the generation and the removals of a running one. */
-export function noteLoad({ config, names }: GroupWorld, draft: Draft<Grouped>, group: Group | null): void {
+export function noteLoad(
+  { config, names }: GroupSetup,
+  draft: Draft<GroupModelState>,
+  group: GroupMetadata | null,
+): void {
   for (const name of names) {
-    const own = draft.consumers[name] as Consumer
-    const { calls } = current(draft.connections[name]) as Connection
+    const own = draft.consumers[name] as GroupConsumer
+    const { calls } = current(draft.connections[name]) as CoordinatorConnection
     const coming = calls.flatMap(({ response }) => (typeof response === "string" ? [] : (response.generation ?? [])))
     const isRebalancing = config.consumers[name]?.protocol === "classic" && own.phase !== "stable"
     if (isRebalancing && [own.epoch, ...coming].some((epoch) => epoch >= 0 && epoch !== epochIn(group, own.memberId)))
@@ -116,18 +125,18 @@ export function noteLoad({ config, names }: GroupWorld, draft: Draft<Grouped>, g
 
 /** A consumer's exemptions end when it agrees with the coordinator on its id, epoch and partitions, and no request is in flight. */
 export function noteRecovery(
-  world: GroupWorld,
-  draft: Draft<Grouped>,
+  setup: GroupSetup,
+  draft: Draft<GroupModelState>,
   name: string,
-  own: Consumer,
-  { calls, broker }: Connection,
+  own: GroupConsumer,
+  { calls, broker }: CoordinatorConnection,
 ): void {
   if (own.phase !== "stable" || calls.length > 0) return
   const { displaced, evicted, orphanedIds } = draft.history
   if (!displaced.includes(name) && !evicted.includes(name) && !orphanedIds.includes(own.memberId)) return
-  if (broker !== null && !world.log.isLatest(draft, broker)) return
-  const group = latestGroup(world, draft)?.group
-  const member = holdersIn(group).find(({ memberId }) => memberId === own.memberId)
+  if (broker !== null && !setup.log.isLatest(draft, broker)) return
+  const group = latestGroup(setup, draft)?.group
+  const member = listHolders(group).find(({ memberId }) => memberId === own.memberId)
   if (member?.epoch !== own.epoch || without(own.owned, member.held).length > 0) return
   // A late JoinGroup is about to move it to a generation that it will not hear of.
   if (

@@ -3,25 +3,25 @@ import { current } from "../../engine/draft/index.ts"
 import type { Where } from "../../engine/property.ts"
 import type { PartitionName } from "../broker/ids.ts"
 import { topicOf } from "../broker/names.ts"
-import { holdersIn } from "./codec.ts"
+import { listHolders } from "./codec.ts"
 import type { GroupDecision } from "./coordinator/decide.ts"
-import { type Offsets, partitionsIn } from "./coordinator/group.ts"
+import { type OffsetsByPartition, partitionsIn } from "./coordinator/group.ts"
 import { entryOf, type GroupEntry, type GroupRecord } from "./coordinator/records.ts"
 import type { GroupInput } from "./coordinator/requests.ts"
 import {
-  type Consumer,
   consumerOf,
   type GroupCall,
-  type Grouped,
+  type GroupConsumer,
+  type GroupIncident,
+  type GroupModelState,
   groupId,
-  type Incident,
   union,
   without,
 } from "./state.ts"
 
 // Keeps the facts that properties check. With `prompt`, many things happen within one step, so a property could not see them itself.
 
-export function note({ history }: Draft<Grouped>, incident: Incident, where: Where): void {
+export function noteIncident({ history }: Draft<GroupModelState>, incident: GroupIncident, where: Where): void {
   if (history.incidents[incident] === undefined) history.incidents[incident] = where as Draft<Where>
 }
 
@@ -33,10 +33,10 @@ export const recordName = ({
   readonly offset: number
 }): string => `${partition}@${offset}`
 
-type Place = Parameters<typeof recordName>[0]
+type RecordPosition = Parameters<typeof recordName>[0]
 
 /** These positions will not be committed, so the records before them may be processed once more. */
-export function noteUnsaved(draft: Draft<Grouped>, positions: Offsets): void {
+export function noteUnsaved(draft: Draft<GroupModelState>, positions: OffsetsByPartition): void {
   const { unsavedOffsets } = draft.history
   for (const [partition, offset] of Object.entries(positions)) {
     if (offset > (unsavedOffsets[partition] ?? 0)) unsavedOffsets[partition] = offset
@@ -44,21 +44,21 @@ export function noteUnsaved(draft: Draft<Grouped>, positions: Offsets): void {
   }
 }
 
-function forgetRepeats({ history }: Draft<Grouped>, end: Place): void {
+function forgetRepeats({ history }: Draft<GroupModelState>, end: RecordPosition): void {
   const kept = current(history.repeated).filter(
     ({ partition, offset }) => partition !== end.partition || offset >= end.offset,
   )
   if (kept.length < history.repeated.length) history.repeated = kept
 }
 
-export const uncommittedOf = ({ positions, uncommitted }: Consumer): Offsets =>
+export const uncommittedOf = ({ positions, uncommitted }: GroupConsumer): OffsetsByPartition =>
   Object.fromEntries(uncommitted.map((one) => [one, positions[one] ?? 0]))
 
 export function noteProcessed(
-  draft: Draft<Grouped>,
+  draft: Draft<GroupModelState>,
   consumer: string,
-  record: Place,
-  own: Consumer | undefined = draft.consumers[consumer],
+  record: RecordPosition,
+  own: GroupConsumer | undefined = draft.consumers[consumer],
 ): void {
   const { history } = draft
   const where = { consumer, record: recordName(record) }
@@ -66,7 +66,7 @@ export function noteProcessed(
     history.processed = union(history.processed, [where.record])
     return
   }
-  note(draft, "repeat", where)
+  noteIncident(draft, "repeat", where)
   // A consumer that was refused or displaced keeps reading until it gets the error.
   const { partition, offset } = record
   const outsiders = [...Object.keys(history.refusals), ...history.displaced]
@@ -75,18 +75,22 @@ export function noteProcessed(
     offset >= (history.unsavedOffsets[partition] ?? 0) ||
     history.repeated.some((one) => recordName(one) === where.record)
   )
-    note(draft, "needlessRepeat", where)
+    noteIncident(draft, "needlessRepeat", where)
   else if (own && mayStillCommit(own, partition) && !isAwaitedElsewhere(draft, consumer, record))
     history.repeated = [...current(history.repeated), { partition, offset }].sort((a, b) =>
       recordName(a) < recordName(b) ? -1 : 1,
     )
 }
 
-const mayStillCommit = ({ uncommitted, tasks }: Consumer, partition: PartitionName): boolean =>
+const mayStillCommit = ({ uncommitted, tasks }: GroupConsumer, partition: PartitionName): boolean =>
   uncommitted.includes(partition) && !tasks.some(({ does }) => does === "lost")
 
 /** Whether the same cause can make another consumer process this record: it has, awaits or commits a position that is not past it. */
-function isAwaitedElsewhere({ consumers, connections }: Grouped, consumer: string, record: Place): boolean {
+function isAwaitedElsewhere(
+  { consumers, connections }: GroupModelState,
+  consumer: string,
+  record: RecordPosition,
+): boolean {
   const { partition } = record
   const isBehind = (offset: number | undefined): boolean => offset !== undefined && offset <= record.offset
   const goesBack = ({ request }: GroupCall): boolean =>
@@ -104,15 +108,15 @@ function isAwaitedElsewhere({ consumers, connections }: Grouped, consumer: strin
 
 /** `committed` is what the coordinator has answered: −1 for none. */
 export function noteStart(
-  draft: Draft<Grouped>,
+  draft: Draft<GroupModelState>,
   start: { readonly consumer: string; readonly partition: PartitionName; readonly position: number },
   committed: number | undefined,
 ): void {
   draft.history.firstPositions[start.partition] ??= start.position
-  if (committed !== -1 && committed !== start.position) note(draft, "blindReset", start)
+  if (committed !== -1 && committed !== start.position) noteIncident(draft, "blindReset", start)
 }
 
-export function noteAcknowledged(draft: Draft<Grouped>, consumer: string, offsets: Offsets): void {
+export function noteAcknowledged(draft: Draft<GroupModelState>, consumer: string, offsets: OffsetsByPartition): void {
   const { acknowledgedOffsets, overtaken, unsavedOffsets } = draft.history
   for (const [partition, offset] of Object.entries(offsets)) {
     const kept = Math.min(offset, overtaken[consumer]?.[partition] ?? offset)
@@ -121,44 +125,44 @@ export function noteAcknowledged(draft: Draft<Grouped>, consumer: string, offset
   }
 }
 
-const lowered = (offsets: Offsets, { partition, offset }: Place): Offsets => ({
+const lowerOffset = (offsets: OffsetsByPartition, { partition, offset }: RecordPosition): OffsetsByPartition => ({
   ...offsets,
   [partition]: Math.min(offset, offsets[partition] ?? offset),
 })
 
 /** A lower offset replaces the commits before it, even if their responses have yet to arrive. Later commits are protected again. */
-function noteOvertaken({ history, connections }: Draft<Grouped>, to: Place): void {
+function noteOvertaken({ history, connections }: Draft<GroupModelState>, to: RecordPosition): void {
   const isReplaced = ({ request, response }: GroupCall): boolean =>
     request.kind === "OffsetCommit" && response !== "sent" && (request.offsets[to.partition] ?? -1) > to.offset
   for (const [name, { calls }] of Object.entries(connections))
-    if (calls.some(isReplaced)) history.overtaken[name] = lowered(history.overtaken[name] ?? {}, to)
+    if (calls.some(isReplaced)) history.overtaken[name] = lowerOffset(history.overtaken[name] ?? {}, to)
 }
 
-function noteFall(draft: Draft<Grouped>, to: Place): void {
+function noteFall(draft: Draft<GroupModelState>, to: RecordPosition): void {
   const { history } = draft
-  history.fallenOffsets = lowered(history.fallenOffsets, to)
+  history.fallenOffsets = lowerOffset(history.fallenOffsets, to)
   if (to.partition in history.acknowledgedOffsets)
-    history.acknowledgedOffsets = lowered(history.acknowledgedOffsets, to)
+    history.acknowledgedOffsets = lowerOffset(history.acknowledgedOffsets, to)
   noteOvertaken(draft, to)
 }
 
 /** The coordinator need not keep this offset any longer, and the records before it may be processed once more. */
-export function noteExpiry(draft: Draft<Grouped>, partition: PartitionName, offset: number): void {
+export function noteExpiry(draft: Draft<GroupModelState>, partition: PartitionName, offset: number): void {
   draft.history.acknowledgedOffsets[partition] = -1
   noteOvertaken(draft, { partition, offset: -1 })
   noteUnsaved(draft, { [partition]: offset })
 }
 
-export function noteEvicted({ history }: Draft<Grouped>, consumers: readonly string[]): void {
+export function noteEvicted({ history }: Draft<GroupModelState>, consumers: readonly string[]): void {
   if (consumers.length > 0) history.evicted = union(history.evicted, consumers)
 }
 
-export function noteFreshJoin({ history }: Draft<Grouped>, consumer: string): void {
+export function noteFreshJoin({ history }: Draft<GroupModelState>, consumer: string): void {
   if (history.evicted.includes(consumer)) history.evicted = without(history.evicted, [consumer])
 }
 
 /** A join can be on its way when a timer expires. It then ends the exemption when it arrives. */
-export function noteArrival(draft: Draft<Grouped>, consumer: string, input: GroupInput): void {
+export function noteArrival(draft: Draft<GroupModelState>, consumer: string, input: GroupInput): void {
   const isJoin = input.kind === "JoinGroup" || (input.kind === "ConsumerGroupHeartbeat" && input.memberEpoch === 0)
   if (!isJoin || !draft.history.evicted.includes(consumer)) return
   const own = draft.consumers[consumer]
@@ -166,7 +170,7 @@ export function noteArrival(draft: Draft<Grouped>, consumer: string, input: Grou
 }
 
 export function noteDecision(
-  draft: Draft<Grouped>,
+  draft: Draft<GroupModelState>,
   before: GroupEntry,
   input: GroupInput,
   { groups, records }: GroupDecision,
@@ -174,11 +178,11 @@ export function noteDecision(
   if (input.kind === "OffsetCommit" && records.length > 0)
     for (const partition of partitionsIn(input.offsets)) {
       const offset = input.offsets[partition] ?? 0
-      const holder = holdersIn(before.group).find(
+      const holder = listHolders(before.group).find(
         ({ memberId, held }) => memberId !== input.memberId && held.includes(partition),
       )
       if (holder)
-        note(draft, "foreignCommit", {
+        noteIncident(draft, "foreignCommit", {
           consumer: consumerOf(input.memberId),
           partition,
           other: consumerOf(holder.memberId),
@@ -189,7 +193,7 @@ export function noteDecision(
   if (input.kind === "ConsumerGroupHeartbeat" && group?.type === "consumer") {
     const member = group.members.find(({ memberId }) => memberId === input.memberId)
     const partition = partitionsIn(member?.assigned ?? {}).find((one) => !member?.topics.includes(topicOf(one)))
-    if (partition) note(draft, "unsubscribed", { consumer: consumerOf(input.memberId), partition })
+    if (partition) noteIncident(draft, "unsubscribed", { consumer: consumerOf(input.memberId), partition })
   }
 }
 
@@ -197,7 +201,7 @@ export function noteDecision(
  * Must see every committed record in log order, even if its coordinator never responds. That is because epochs start again when
  * a group is deleted or changes its type. A static successor counts as its predecessor.
  */
-export function noteCommitted(draft: Draft<Grouped>, record: GroupRecord): void {
+export function noteCommitted(draft: Draft<GroupModelState>, record: GroupRecord): void {
   if (!("group" in record)) return
   const { history } = draft
   const { group } = record
@@ -208,11 +212,11 @@ export function noteCommitted(draft: Draft<Grouped>, record: GroupRecord): void 
   const holders = Object.fromEntries(
     Object.entries(current(history.holders)).filter(([, { type }]) => type === group.type),
   )
-  for (const { memberId, instanceId, epoch, held } of holdersIn(group))
+  for (const { memberId, instanceId, epoch, held } of listHolders(group))
     for (const partition of epoch > 0 ? held : []) {
       const last = holders[partition]
       const holder = instanceId ?? memberId
-      if (last?.epoch === epoch && last.holder !== holder) note(draft, "sharedEpoch", { partition, epoch })
+      if (last?.epoch === epoch && last.holder !== holder) noteIncident(draft, "sharedEpoch", { partition, epoch })
       holders[partition] = { holder, epoch, type: group.type }
     }
   history.holders = holders

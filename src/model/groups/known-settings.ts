@@ -72,7 +72,7 @@ export const groupSettings = [
   ]),
 ]
 
-export const newerInGroups = [
+export const newerGroupFeatures = [
   {
     path: ["consumers", "*", "assignors"],
     value: "sticky",

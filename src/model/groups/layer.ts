@@ -8,9 +8,9 @@ import { lifecycleActions, startConsumer } from "./actions/lifecycle.ts"
 import { membershipActions } from "./actions/membership.ts"
 import { recordActions } from "./actions/records.ts"
 import { timeoutActions } from "./actions/timeouts.ts"
-import { partitionsOfTopics } from "./config.ts"
+import { listPartitions } from "./config.ts"
 import { changeConsumer } from "./consumer/process.ts"
-import { type Grouped, type GroupWorld, idleConsumer } from "./state.ts"
+import { type GroupModelState, type GroupSetup, idleConsumer } from "./state.ts"
 
 // What a model needs to have a consumer group, whatever keeps its log.
 
@@ -22,33 +22,43 @@ export const groupComponents = {
   history: "each",
 } as const
 
-export const groupActions = (world: GroupWorld): readonly Action<Grouped>[] =>
+export const groupActions = (setup: GroupSetup): readonly Action<GroupModelState>[] =>
   [groupCoordinatorActions, timeoutActions, membershipActions, lifecycleActions, recordActions].flatMap((of) =>
-    of(world),
+    of(setup),
   )
 
-const each = <T>(keys: readonly (string | number)[], value: T): Record<string, T> =>
+const fillRecord = <T>(keys: readonly (string | number)[], value: T): Record<string, T> =>
   Object.fromEntries(keys.map((key) => [key, value]))
 
 /** No coordinator has loaded its log, and no consumer has started. */
-export const beforeGroup = ({ config, names, log }: GroupWorld): Omit<Grouped, "budgets" | "history"> => ({
-  ends: each(partitionsOfTopics(config), 0),
-  consumers: each(names, idleConsumer("new")),
-  connections: each(names, { number: 0, broker: null, calls: [], late: null, ids: 0 }),
-  groupCoordinators: each(log.brokers, null),
+export const initialGroupState = ({
+  config,
+  names,
+  log,
+}: GroupSetup): Omit<GroupModelState, "budgets" | "history"> => ({
+  ends: fillRecord(listPartitions(config), 0),
+  consumers: fillRecord(names, idleConsumer("new")),
+  connections: fillRecord(names, { number: 0, broker: null, calls: [], late: null, ids: 0 }),
+  groupCoordinators: fillRecord(log.brokers, null),
 })
 
 /** Ends the setup of a group that never stops rebalancing. */
 const settlingStepsMax = 5_000
 
 /** The first consumers join one after another, and get their partitions. Races at the start need `starts: later`. */
-export function withFirstConsumers<S extends Grouped>(world: GroupWorld, cold: S, actions: readonly Action<S>[]): S {
+export function withFirstConsumers<S extends GroupModelState>(
+  setup: GroupSetup,
+  cold: S,
+  actions: readonly Action<S>[],
+): S {
   const settling = actions.filter(({ kind, name }) => kind === "protocol" && name !== "AutoCommit")
-  const atRest = (state: S): S => runFairly(settling, state, settlingStepsMax).state
-  const started = (state: S, name: string): S =>
-    changed(state, (draft) => changeConsumer(world, draft as Draft<Grouped>, name, (it) => startConsumer(world, it)))
-  const first = world.names.filter((name) => world.config.consumers[name]?.starts === "first")
-  let settled = atRest(frozen(cold))
-  for (const name of first) settled = atRest(started(settled, name))
+  const settle = (state: S): S => runFairly(settling, state, settlingStepsMax).state
+  const start = (state: S, name: string): S =>
+    changed(state, (draft) =>
+      changeConsumer(setup, draft as Draft<GroupModelState>, name, (it) => startConsumer(setup, it)),
+    )
+  const first = setup.names.filter((name) => setup.config.consumers[name]?.starts === "first")
+  let settled = settle(frozen(cold))
+  for (const name of first) settled = settle(start(settled, name))
   return settled
 }

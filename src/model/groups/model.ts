@@ -6,35 +6,35 @@ import { inFixedOrder } from "../schedule.ts"
 import { combineTimelines } from "../story-parts.ts"
 import { expireOffset } from "./actions/expiry.ts"
 import { type GroupsConfig, promptInGroups } from "./config.ts"
-import { groupStory } from "./descriptions/index.ts"
-import { beforeGroup, groupActions, groupComponents, withFirstConsumers } from "./layer.ts"
+import { createGroupTimeline } from "./descriptions/index.ts"
+import { groupActions, groupComponents, initialGroupState, withFirstConsumers } from "./layer.ts"
 import { oneLogStorage, oneOffsetsLog } from "./one-log.ts"
 import { replicatedOffsetsLog, replicatedStorage } from "./replicas.ts"
-import { type Grouped, type GroupWorld, noGroupHistory } from "./state.ts"
+import { type GroupModelState, type GroupSetup, noGroupHistory } from "./state.ts"
 
-export const groupWorld = (config: GroupsConfig): GroupWorld => ({
+export const createGroupSetup = (config: GroupsConfig): GroupSetup => ({
   config,
   log: config.group.grain === "log" ? oneOffsetsLog : replicatedOffsetsLog(config),
   names: Object.keys(config.consumers).sort(),
 })
 
 /** The model `consumer-groups`. A run begins when the first consumers have their partitions. */
-export function consumerGroups(config: GroupsConfig): Model<Grouped> {
-  const world = groupWorld(config)
-  const storage = config.group.grain === "log" ? oneLogStorage(world) : replicatedStorage(world)
-  const actions = [...storage.actions, ...inFixedOrder([...groupActions(world), expireOffset(world)], [])]
-  const cold: Grouped = {
+export function consumerGroups(config: GroupsConfig): Model<GroupModelState> {
+  const setup = createGroupSetup(config)
+  const storage = config.group.grain === "log" ? oneLogStorage(setup) : replicatedStorage(setup)
+  const actions = [...storage.actions, ...inFixedOrder([...groupActions(setup), expireOffset(setup)], [])]
+  const cold: GroupModelState = {
     ...storage.initial,
-    ...beforeGroup(world),
+    ...initialGroupState(setup),
     budgets: toBudgets(config.budgets),
-    history: { ...(storage.initial as Partial<Grouped>).history, ...noGroupHistory },
+    history: { ...(storage.initial as Partial<GroupModelState>).history, ...noGroupHistory },
   }
-  const model: Model<Grouped> = {
+  const model: Model<GroupModelState> = {
     name: "consumer-groups",
     components: { ...storage.components, ...groupComponents },
-    initial: withFirstConsumers(world, cold, actions),
+    initial: withFirstConsumers(setup, cold, actions),
     actions,
-    story: combineTimelines(storage.story ?? {}, groupStory(world)),
+    story: combineTimelines(storage.story ?? {}, createGroupTimeline(setup)),
     symmetry: { none: "assignors sort consumers and partitions by name" },
   }
   return withDeliveries(
@@ -46,4 +46,4 @@ export function consumerGroups(config: GroupsConfig): Model<Grouped> {
   )
 }
 
-export { notesOnClients } from "./descriptions/notes.ts"
+export { describeClients } from "./descriptions/notes.ts"

@@ -3,13 +3,13 @@ import { current } from "../../engine/draft/index.ts"
 import { type Action, action, type Visible } from "../../engine/model.ts"
 import { upTo } from "../up-to.ts"
 import { unload } from "./actions/runtime.ts"
-import { type GroupRecord, type Groups, replayRecord } from "./coordinator/records.ts"
+import { type GroupRecord, type GroupsById, replayRecord } from "./coordinator/records.ts"
 import { noteCommitted } from "./history.ts"
-import type { Grouped, GroupWorld, OffsetsLog, Storage } from "./state.ts"
+import type { GroupModelState, GroupSetup, OffsetsLog, OffsetsStorage } from "./state.ts"
 
 /** The log of whichever broker leads. Its committed part is folded, so that offsets count from the high watermark. */
-interface OnOneLog extends Grouped {
-  readonly offsetsLog: { readonly committed: Groups; readonly tail: readonly GroupRecord[] }
+interface OnOneLog extends GroupModelState {
+  readonly offsetsLog: { readonly committed: GroupsById; readonly tail: readonly GroupRecord[] }
 }
 
 export const oneOffsetsLog: OffsetsLog = {
@@ -27,7 +27,7 @@ export const oneOffsetsLog: OffsetsLog = {
 }
 
 /** The part of the model that keeps the log with `grain: log`. */
-export const oneLogStorage = (world: GroupWorld): Storage => ({
+export const oneLogStorage = (setup: GroupSetup): OffsetsStorage => ({
   initial: { offsetsLog: { committed: {}, tail: [] } },
   components: { offsetsLog: "each" },
   actions: [
@@ -56,8 +56,8 @@ export const oneLogStorage = (world: GroupWorld): Storage => ({
       guard: ({ offsetsLog }, { lost }) => lost <= offsetsLog.tail.length,
       effect(draft, { lost }) {
         draft.offsetsLog.tail.length -= lost
-        unload(world, draft, 0)
+        unload(setup, draft, 0)
       },
     }),
-  ] as Action<Grouped>[],
+  ] as Action<GroupModelState>[],
 })

@@ -6,16 +6,16 @@ import { createKraft } from "../kraft/kraft.ts"
 import { metadataInLog } from "../kraft/metadata-in-log.ts"
 import { kraftCluster } from "../kraft/model.ts"
 import { offsetsLog } from "../transactions/entries.ts"
-import { type Replicated, replicaLogs } from "../transactions/replicated/logs.ts"
+import { type ReplicatedTxnState, replicaLogs } from "../transactions/replicated/logs.ts"
 import type { GroupsConfig } from "./config.ts"
 import { noteCommitted } from "./history.ts"
-import { offsetsLogIn, recordsAt, withResignations } from "./shared-log.ts"
-import type { Grouped, GroupWorld, OffsetsLog, Storage } from "./state.ts"
+import { createOffsetsLog, recordsAt, withResignations } from "./shared-log.ts"
+import type { GroupModelState, GroupSetup, OffsetsLog, OffsetsStorage } from "./state.ts"
 
-type OnReplicas = Grouped & Replicated
+type OnReplicas = GroupModelState & ReplicatedTxnState
 
 /** Three brokers with KRaft, whose one topic is `__consumer_offsets`. A fenced broker may learn late that it no longer leads. */
-const clusterOf = ({ budgets: { brokerCrashes, sessionExpiries } }: GroupsConfig): KraftClusterConfig =>
+const createClusterConfig = ({ budgets: { brokerCrashes, sessionExpiries } }: GroupsConfig): KraftClusterConfig =>
   kraftClusterConfig.parse({
     kafka: {
       brokers: 3,
@@ -29,10 +29,10 @@ const clusterOf = ({ budgets: { brokerCrashes, sessionExpiries } }: GroupsConfig
 
 /** The coordinator uses the replicas as the transaction coordinator does. */
 export function replicatedOffsetsLog(config: GroupsConfig): OffsetsLog {
-  const { kafka } = createKraft(clusterOf(config))
+  const { kafka } = createKraft(createClusterConfig(config))
   const logs = replicaLogs(kafka, metadataInLog)
   return {
-    ...offsetsLogIn(logs),
+    ...createOffsetsLog(logs),
     // It begins at the start, because a coordinator inherits records, and a deposed one may respond after its successor.
     noteCommittedUpTo(draft: Draft<OnReplicas>, broker, end) {
       draft.history.holders = {}
@@ -42,19 +42,19 @@ export function replicatedOffsetsLog(config: GroupsConfig): OffsetsLog {
 }
 
 /** The part of the model that keeps the log with `grain: replicas`. Any step of a broker can end its time as the coordinator. */
-export function replicatedStorage(world: GroupWorld): Storage {
+export function replicatedStorage(setup: GroupSetup): OffsetsStorage {
   const {
     initial,
     components = {},
     actions,
     story,
-  } = kraftCluster(clusterOf(world.config)) as unknown as Model<Grouped>
-  const isKept = ({ spends }: Action<Grouped>): boolean =>
+  } = kraftCluster(createClusterConfig(setup.config)) as unknown as Model<GroupModelState>
+  const isKept = ({ spends }: Action<GroupModelState>): boolean =>
     spends === undefined || spends === "brokerCrashes" || spends === "sessionExpiries"
   return {
     initial,
     components,
-    actions: withResignations(world, actions.filter(isKept)),
+    actions: withResignations(setup, actions.filter(isKept)),
     story: {
       happenings: (before, after, step) =>
         actions.some(({ name }) => name === step.action)

@@ -5,16 +5,16 @@ import type { BrokerId, PartitionName, TopicName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
 import type { TimelinePart } from "../story-parts.ts"
 import type { GroupsConfig } from "./config.ts"
-import type { Group, Offsets } from "./coordinator/group.ts"
-import { entryOf, type GroupEntry, type GroupRecord, type Groups } from "./coordinator/records.ts"
+import type { GroupMetadata, OffsetsByPartition } from "./coordinator/group.ts"
+import { entryOf, type GroupEntry, type GroupRecord, type GroupsById } from "./coordinator/records.ts"
 import type { GroupRequest, GroupResponse } from "./coordinator/requests.ts"
-import type { Waiting } from "./coordinator/runtime.ts"
+import type { WaitingDecision } from "./coordinator/runtime.ts"
 
 /** The one group of a scenario. */
 export const groupId = "app"
 
 /** What the application's thread does, in order. The first task is in flight. */
-export type Task =
+export type ConsumerTask =
   | { readonly does: "process" | "collected"; readonly partition: PartitionName; readonly offset: number }
   | {
       readonly does: "assigned" | "revoked" | "lost" | "commit" | "acknowledge"
@@ -22,7 +22,7 @@ export type Task =
     }
   | { readonly does: "awaitCommit" | "prepareJoin" | "join" | "leave" }
 
-export interface Consumer {
+export interface GroupConsumer {
   readonly status: "new" | "running" | "paused" | "closed" | "crashed" | "failed"
   readonly topics: readonly TopicName[]
   readonly phase: "unjoined" | "joining" | "syncing" | "stable"
@@ -31,10 +31,10 @@ export interface Consumer {
   readonly epoch: number
   /** Its partitions, from the start of their assigned callback to the end of revoked or lost. */
   readonly owned: readonly PartitionName[]
-  readonly positions: Offsets
+  readonly positions: OffsetsByPartition
   /** The partitions whose position has moved since their last commit. */
   readonly uncommitted: readonly PartitionName[]
-  readonly tasks: readonly Task[]
+  readonly tasks: readonly ConsumerTask[]
   /** Whether the present task has outlasted max.poll.interval.ms. */
   readonly isOverdue: boolean
   /** An assignment that it has received, and not begun to apply. */
@@ -59,7 +59,7 @@ export interface GroupCall {
 }
 
 /** A consumer's connection to the coordinator. A broker reads the next request only after it has answered the last one. */
-export interface Connection {
+export interface CoordinatorConnection {
   /** Rises when the connection is replaced, so that responses to the old one reach nobody. */
   readonly number: number
   /** Null until a coordinator has read a request. */
@@ -73,14 +73,14 @@ export interface Connection {
 
 export interface GroupCoordinator {
   readonly leaderEpoch: number
-  readonly groups: Groups
-  readonly waiting: readonly Waiting[]
+  readonly groups: GroupsById
+  readonly waiting: readonly WaitingDecision[]
 }
 
 /** What only properties and timelines read. */
-export interface GroupHistory {
+export interface ConsumerGroupHistory {
   /** The first time that each of these happened without a cause of its own (causes.ts). */
-  readonly incidents: Readonly<Partial<Record<Incident, Where>>>
+  readonly incidents: Readonly<Partial<Record<GroupIncident, Where>>>
   /** Consumers that the group has gone on without, and that have neither joined afresh nor recovered since. */
   readonly evicted: readonly string[]
   /** Consumers whose membership a fault has ended or changed, until they agree with the coordinator again (faults.ts). */
@@ -100,22 +100,22 @@ export interface GroupHistory {
   readonly processed: readonly string[]
   readonly overran: readonly string[]
   /** For each partition: the group's first position, the offset that the coordinator must keep, and the lowest that a commit has lowered it to. */
-  readonly firstPositions: Offsets
-  readonly acknowledgedOffsets: Offsets
-  readonly fallenOffsets: Offsets
+  readonly firstPositions: OffsetsByPartition
+  readonly acknowledgedOffsets: OffsetsByPartition
+  readonly fallenOffsets: OffsetsByPartition
   /** By consumer: the lower offsets that have replaced its commit while the response was on its way. */
-  readonly overtaken: Readonly<Record<string, Offsets>>
+  readonly overtaken: Readonly<Record<string, OffsetsByPartition>>
   /** The highest position in each partition that a consumer could not commit, until a commit covers it. */
-  readonly unsavedOffsets: Offsets
+  readonly unsavedOffsets: OffsetsByPartition
   /** The records below those positions that were processed again, so that another repeat needs a new cause. */
   readonly repeated: readonly { readonly partition: PartitionName; readonly offset: number }[]
   /** The last holder of each partition in the committed records. */
   readonly holders: Readonly<
-    Record<PartitionName, { readonly holder: string; readonly epoch: number; readonly type: Group["type"] }>
+    Record<PartitionName, { readonly holder: string; readonly epoch: number; readonly type: GroupMetadata["type"] }>
   >
 }
 
-export type Incident =
+export type GroupIncident =
   | "foreignCommit"
   | "foreignRecord"
   | "sharedEpoch"
@@ -128,17 +128,17 @@ export type Incident =
   | "timeout"
   | "secondOverrun"
 
-export interface Grouped {
+export interface GroupModelState {
   /** The end of each partition that the group can read. */
-  readonly ends: Offsets
-  readonly consumers: Readonly<Record<string, Consumer>>
-  readonly connections: Readonly<Record<string, Connection>>
+  readonly ends: OffsetsByPartition
+  readonly consumers: Readonly<Record<string, GroupConsumer>>
+  readonly connections: Readonly<Record<string, CoordinatorConnection>>
   readonly groupCoordinators: Readonly<Record<BrokerId, GroupCoordinator | null>>
   readonly budgets: Budgets
-  readonly history: GroupHistory
+  readonly history: ConsumerGroupHistory
 }
 
-export type GroupView = Visible<Grouped>
+export type GroupView = Visible<GroupModelState>
 
 /** All that a coordinator needs of `__consumer_offsets`. */
 export interface OffsetsLog {
@@ -149,14 +149,14 @@ export interface OffsetsLog {
   isLatest(state: GroupView, broker: BrokerId): boolean
   takesWrites(state: GroupView, broker: BrokerId): boolean
   isCommitted(state: GroupView, broker: BrokerId, end: number): boolean
-  load(state: GroupView, broker: BrokerId): Groups
+  load(state: GroupView, broker: BrokerId): GroupsById
   /** Returns the end of the log. */
-  append(draft: Draft<Grouped>, broker: BrokerId, records: readonly GroupRecord[]): number
+  append(draft: Draft<GroupModelState>, broker: BrokerId, records: readonly GroupRecord[]): number
   /** Shows the history the records before `end`. A log that commits each record in a step of its own does that there instead. */
-  noteCommittedUpTo?(draft: Draft<Grouped>, broker: BrokerId, end: number): void
+  noteCommittedUpTo?(draft: Draft<GroupModelState>, broker: BrokerId, end: number): void
 }
 
-export interface GroupWorld {
+export interface GroupSetup {
   readonly config: GroupsConfig
   readonly log: OffsetsLog
   /** Of the consumers, sorted. */
@@ -165,7 +165,7 @@ export interface GroupWorld {
   readonly requireStable?: boolean
 }
 
-export const idleConsumer = (status: Consumer["status"]): Consumer => ({
+export const idleConsumer = (status: GroupConsumer["status"]): GroupConsumer => ({
   status,
   topics: [],
   phase: "unjoined",
@@ -186,7 +186,7 @@ export const idleConsumer = (status: Consumer["status"]): Consumer => ({
   owes: "nothing",
 })
 
-export const noGroupHistory: GroupHistory = {
+export const noGroupHistory: ConsumerGroupHistory = {
   incidents: {},
   evicted: [],
   displaced: [],
@@ -211,7 +211,7 @@ export const groupAt = (state: GroupView, broker: BrokerId): GroupEntry =>
   entryOf(state.groupCoordinators[broker]?.groups ?? {}, groupId)
 
 /** The group at the latest coordinator. Undefined until that one has loaded its log. */
-export function latestGroup({ log }: GroupWorld, state: GroupView): GroupEntry | undefined {
+export function latestGroup({ log }: GroupSetup, state: GroupView): GroupEntry | undefined {
   const broker = log.brokers.find((one) => state.groupCoordinators[one] && log.isLatest(state, one))
   return broker === undefined ? undefined : groupAt(state, broker)
 }
@@ -224,9 +224,9 @@ export const union = (all: readonly string[], more: readonly string[]): string[]
   [...all, ...without(more, all)].sort()
 
 /** What keeps `__consumer_offsets`: its part of the state, its actions, and their descriptions. */
-export interface Storage {
+export interface OffsetsStorage {
   readonly initial: object
   readonly components: object
-  readonly actions: readonly Action<Grouped>[]
-  readonly story?: TimelinePart<Grouped>
+  readonly actions: readonly Action<GroupModelState>[]
+  readonly story?: TimelinePart<GroupModelState>
 }

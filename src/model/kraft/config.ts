@@ -7,8 +7,8 @@ import { lateConfig } from "../network/timing.ts"
 import {
   aboutPrompt,
   budgetsOfTransactions,
-  mistakesInTransactions,
   transactionsWithKraft,
+  validateTransactionConfig,
   withTransactionBudgets,
 } from "../transactions/replicated/config.ts"
 import { upTo } from "../up-to.ts"
@@ -138,7 +138,7 @@ export const kraftClusterConfig = z
       })
     for (const { path, message } of findTopicErrors(kafka))
       context.addIssue({ code: "custom", path: ["kafka", "topics", ...path], message })
-    for (const issue of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...issue })
+    for (const issue of validateTransactionConfig(config)) context.addIssue({ code: "custom", ...issue })
   })
   .overwrite(withTransactionBudgets)
 

@@ -28,7 +28,7 @@ import {
   replicatedTransactions,
   withTransactions,
 } from "../transactions/replicated/model.ts"
-import type { Transactions } from "../transactions/transactions.ts"
+import type { TransactionSetup } from "../transactions/transactions.ts"
 import { upTo } from "../up-to.ts"
 import { kraftActions } from "./actions/index.ts"
 import { startBroker } from "./brokers/processes.ts"
@@ -79,7 +79,7 @@ const promptActions: Readonly<Record<KraftClusterConfig["prompt"][number], reado
 }
 
 /** Null unless the configuration has transactions. */
-export const kraftTransactions = (config: KraftClusterConfig, rules: Rules = {}): Transactions | null =>
+export const kraftTransactions = (config: KraftClusterConfig, rules: Rules = {}): TransactionSetup | null =>
   config.transactions === undefined
     ? null
     : replicatedTransactions(

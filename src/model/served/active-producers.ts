@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { sequenceModulus } from "../broker/decisions/producer-state.ts"
 import { findFirstKept } from "../broker/replica/sparse-log.ts"
 import type { DeletedBatch, Replica } from "../broker/replica/state.ts"
-import { type Content, isWritten, type Marker } from "../transactions/entries.ts"
+import { isWritten, type TxnLogContent, type TxnMarker } from "../transactions/entries.ts"
 
 /** What an operator can see of a producer at one replica. −1 stands for none. */
 export interface ActiveProducer {
@@ -53,7 +53,7 @@ export function readActiveProducers({
   log.forEach((entry, at) => {
     if (!entry || log[at + 1]?.offsetDelta) return
     const { producer, offsetDelta } = entry
-    const content = entry.content as (Content & Stamp) | undefined
+    const content = entry.content as (TxnLogContent & Stamp) | undefined
     if (producer) note(producer.id, producer.epoch, producer, at, offsetDelta)
     else if (content?.kind === "marker") {
       const known = note(`${content.producerId}`, content.producerEpoch, content, at)
@@ -76,7 +76,7 @@ export function forgetProducers(replica: Draft<Replica>, ids: readonly string[])
     const entry = log[at]
     if (entry?.producer && unmarked.delete(entry.producer.id))
       log[at] = { ...entry, producer: { ...entry.producer, isExpired: true } }
-    else if (entry?.content && unmarked.delete(`${(entry.content as Marker).producerId}`))
+    else if (entry?.content && unmarked.delete(`${(entry.content as TxnMarker).producerId}`))
       log[at] = { ...entry, content: Object.freeze({ ...entry.content, isExpired: true }) }
   }
 }

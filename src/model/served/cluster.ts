@@ -21,16 +21,16 @@ import type { VoterId } from "../kraft/quorum/voters.ts"
 import type { KraftCluster, MetadataImage } from "../kraft/state.ts"
 import { splitWords } from "../schedule.ts"
 import { newComputedTable } from "../tables.ts"
-import type { Rules } from "../transactions/config.ts"
+import type { TransactionRules } from "../transactions/config.ts"
 import { coordinatorActions } from "../transactions/coordinator/actions.ts"
-import type { Content } from "../transactions/entries.ts"
+import type { TxnLogContent } from "../transactions/entries.ts"
 import { noTransactionHistory } from "../transactions/history.ts"
-import type { Logs } from "../transactions/logs.ts"
+import type { TransactionLogs } from "../transactions/logs.ts"
 import { partitionActions } from "../transactions/partition/actions.ts"
 import { deletedTopicActions } from "../transactions/replicated/deleted-topics.ts"
 import { replicaLogs } from "../transactions/replicated/logs.ts"
-import type { Transactional } from "../transactions/state.ts"
-import { isOutsideCall, type Transactions, transactionsFrom } from "../transactions/transactions.ts"
+import type { TransactionalState } from "../transactions/state.ts"
+import { createTransactionSetup, isOutsideCall, type TransactionSetup } from "../transactions/transactions.ts"
 import { upTo } from "../up-to.ts"
 
 /*
@@ -40,7 +40,7 @@ import { upTo } from "../up-to.ts"
 
 export interface ServedRules {
   readonly cluster: KraftClusterConfig
-  readonly transactions: Rules
+  readonly transactions: TransactionRules
   readonly group: CoordinatorRules
   readonly cleaner: CleanerRules
 }
@@ -54,7 +54,7 @@ export function createServedRules(
   return { cluster, transactions: cluster.transactions, group, cleaner }
 }
 
-export type ServedState = KraftCluster & Transactional
+export type ServedState = KraftCluster & TransactionalState
 
 /** A replica that steps change in place. */
 export type ServedReplica = Draft<Replica>
@@ -66,7 +66,7 @@ export type ClusterSizes = Readonly<Record<"brokers" | "controllers", number>>
 export interface ServedModel {
   readonly voters: readonly VoterId[]
   readonly kraft: Kraft
-  readonly transactions: Transactions
+  readonly transactions: TransactionSetup
   readonly actions: ReadonlyMap<string, Action<ServedState>>
   /** Plain data, which the effects change in place. A draft would copy a whole log for each batch. */
   readonly state: Draft<ServedState>
@@ -81,9 +81,9 @@ export interface ServedModel {
   release(partition: PartitionName): void
 }
 
-interface Hooks extends Required<Pick<Transactions, "checkOffsets">> {
+interface Hooks extends Required<Pick<TransactionSetup, "checkOffsets">> {
   /** Is called for each batch that transactions append, and gives its entries their value. */
-  appending(partition: PartitionName, first: Content): number
+  appending(partition: PartitionName, first: TxnLogContent): number
 }
 
 /** All plain producers share this client's channels. */
@@ -168,7 +168,7 @@ export function createServedModel(
 export const servedActions = (
   kraft: Kraft,
   voters: readonly VoterId[],
-  transactions: Transactions,
+  transactions: TransactionSetup,
 ): Action<ServedState>[] =>
   [
     ...kraftActions(kraft, {}, voters),
@@ -182,15 +182,15 @@ const exists = (_partition: PartitionName, found: unknown): boolean => found != 
 
 function createServedTransactions(
   kafka: Kafka,
-  rules: Rules,
+  rules: TransactionRules,
   state: ServedState,
   { checkOffsets, appending }: Hooks,
-): Transactions {
-  const logs: Logs = {
+): TransactionSetup {
+  const logs: TransactionLogs = {
     ...replicaLogs(kafka, metadataInLog, exists),
     isPlain: true,
     append(draft: Draft<ServedState>, broker, partition, batch) {
-      const value = appending(partition, batch[0] as Content)
+      const value = appending(partition, batch[0] as TxnLogContent)
       return appendContent(
         kafka,
         draft,
@@ -200,7 +200,7 @@ function createServedTransactions(
     },
   }
   return {
-    ...transactionsFrom({ ...rules, producers: [] }, logs, [], {}),
+    ...createTransactionSetup({ ...rules, producers: [] }, logs, [], {}),
     checkOffsets,
     get partitions() {
       return Object.values(state.calls).flatMap((call) =>

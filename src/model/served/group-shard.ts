@@ -5,14 +5,19 @@ import type { GroupDecision } from "../groups/coordinator/decide.ts"
 import type { GroupContext } from "../groups/coordinator/operation.ts"
 import {
   type GroupEntry,
-  keepIn,
   type OffsetsLogContent,
   type PendingCommit,
   replayInto,
+  storeGroup,
   unknownGroup,
 } from "../groups/coordinator/records.ts"
-import type { GroupAnswer, GroupInput, TopicsDeleted } from "../groups/coordinator/requests.ts"
-import { checkPendingCommit, completeOperation, runOperation, type Shard } from "../groups/coordinator/runtime.ts"
+import type { AddressedGroupResponse, GroupInput, TopicsDeleted } from "../groups/coordinator/requests.ts"
+import {
+  type CoordinatorShard,
+  checkPendingCommit,
+  completeOperation,
+  runOperation,
+} from "../groups/coordinator/runtime.ts"
 import { offsetsLog } from "../transactions/entries.ts"
 import { storedIn } from "../transactions/group/offset-store.ts"
 import type { LeaderLog } from "../transactions/logs.ts"
@@ -31,7 +36,7 @@ export interface ServedOffsetCommit {
 /** The rules, and where a coordinator's responses go. */
 export interface GroupShardContext extends Pick<GroupContext, "rules" | "codec"> {
   partitions(): readonly PartitionName[]
-  send(response: GroupAnswer<ServedOffsetCommit>): void
+  send(response: AddressedGroupResponse<ServedOffsetCommit>): void
   appended(): void
 }
 
@@ -41,7 +46,7 @@ export class GroupShard {
   readonly leaderEpoch: number
   readonly #cluster: ServedModel
   readonly #log: LeaderLog
-  readonly #shard: Shard<ServedOffsetCommit>
+  readonly #shard: CoordinatorShard<ServedOffsetCommit>
   /** The end of the entries that memory reflects. */
   #end: number
 
@@ -57,7 +62,7 @@ export class GroupShard {
       send,
       context: () => ({ rules, codec, partitions: partitions() }),
       entry: (groupId) => this.#replay().get(groupId) ?? unknownGroup,
-      keep: (groupId, entry) => keepIn(this.groups, groupId, entry),
+      keep: (groupId, entry) => storeGroup(this.groups, groupId, entry),
       takesWrites: () => transactions.logs.takesWrites(state, broker, offsetsLog),
       isCommitted: (end) => end <= log.highWatermark,
       append: (records) => {

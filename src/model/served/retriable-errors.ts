@@ -1,18 +1,18 @@
 import { invariant } from "../../support/errors.ts"
 import type { BrokerId } from "../broker/ids.ts"
-import { decisionOn } from "../transactions/coordinator/actions.ts"
-import { contextAt, obstacleTo } from "../transactions/coordinator/writes.ts"
+import { decideRequest } from "../transactions/coordinator/actions.ts"
+import { createDecisionContext, findRetriableError } from "../transactions/coordinator/writes.ts"
 import { transactionLog } from "../transactions/entries.ts"
-import { obstacleToWrite } from "../transactions/logs.ts"
+import { findWriteError } from "../transactions/logs.ts"
 import {
   type CoordinatorRequest,
-  type OutsideAnswer,
-  type Produce,
+  type ExternalTxnResponse,
   type RetriableError,
+  type TxnProduce,
   verificationDelayed,
   type WriteTxnMarkers,
 } from "../transactions/requests.ts"
-import type { Call } from "../transactions/state.ts"
+import type { TxnCall } from "../transactions/state.ts"
 import type { ServedModel } from "./cluster.ts"
 
 /*
@@ -24,18 +24,21 @@ import type { ServedModel } from "./cluster.ts"
 export function rejectOnArrival(
   cluster: ServedModel,
   broker: BrokerId,
-  request: CoordinatorRequest | Produce | WriteTxnMarkers,
-): OutsideAnswer {
+  request: CoordinatorRequest | TxnProduce | WriteTxnMarkers,
+): ExternalTxnResponse {
   const error =
     request.kind === "Produce" || request.kind === "WriteTxnMarkers"
-      ? obstacleToWrite(cluster.transactions.logs, cluster.state, broker, request.partition)
+      ? findWriteError(cluster.transactions.logs, cluster.state, broker, request.partition)
       : findCoordinatorError(cluster, broker, request)
   invariant(error !== null, `nothing keeps broker ${broker} from handling ${request.kind}`)
   return { error }
 }
 
 /** The response to a request that is unfinished when the cluster is at rest. Null while it waits for replicas. */
-export function rejectAtRest(cluster: ServedModel, { request, atLeader, atCoordinator }: Call): OutsideAnswer | null {
+export function rejectAtRest(
+  cluster: ServedModel,
+  { request, atLeader, atCoordinator }: TxnCall,
+): ExternalTxnResponse | null {
   if (atCoordinator !== null) return null
   invariant(
     (request.kind === "Produce" || request.kind === "WriteTxnMarkers") && atLeader !== null,
@@ -68,10 +71,10 @@ export function rejectAtRest(cluster: ServedModel, { request, atLeader, atCoordi
 function findCoordinatorError(
   { transactions, state }: ServedModel,
   broker: BrokerId,
-  request: CoordinatorRequest | Produce,
+  request: CoordinatorRequest | TxnProduce,
 ): RetriableError | null {
   if (!state.coordinators[broker])
     return transactions.logs.leader(state, broker, transactionLog) ? "COORDINATOR_LOAD_IN_PROGRESS" : "NOT_COORDINATOR"
-  const context = contextAt(transactions, state, { broker, id: request.id })
-  return obstacleTo(transactions, state, broker, decisionOn(context, request))
+  const context = createDecisionContext(transactions, state, { broker, id: request.id })
+  return findRetriableError(transactions, state, broker, decideRequest(context, request))
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import type { Entries } from "../transactions/entries.ts"
-import { lastStableOffset, writesIn } from "../transactions/partition/stable-offset.ts"
+import type { TxnLogEntries } from "../transactions/entries.ts"
+import { lastStableOffset, listWrites } from "../transactions/partition/stable-offset.ts"
 import { TransactionIndex } from "./transaction-index.ts"
 
 test("the index of transactions agrees with the model's reading of the whole log", () => {
@@ -11,13 +11,13 @@ test("the index of transactions agrees with the model's reading of the whole log
       content: result === "record" ? { producerId, transaction: 1 } : { producerId, kind: "marker", result },
     }))
   const property = fc.property(fc.array(entry, { minLength: 12 }), fc.array(fc.nat(12)), (drawn, marks) => {
-    const entries = drawn as unknown as Entries
+    const entries = drawn as unknown as TxnLogEntries
     const index = new TransactionIndex()
     for (const highWatermark of marks) {
       expect(index.advance(entries, highWatermark).lastStableOffset).toBe(
         lastStableOffset({ entries, highWatermark, leaderEpoch: 0 }),
       )
-      for (const { offset, written, closed } of writesIn(entries, highWatermark))
+      for (const { offset, written, closed } of listWrites(entries, highWatermark))
         expect(
           index.abortedBetween(offset, offset + 1).some(({ producerId }) => producerId === written.producerId),
         ).toBe(closed?.result === "abort")

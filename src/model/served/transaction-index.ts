@@ -2,7 +2,7 @@ import type { Kafka } from "../broker/config.ts"
 import { isGap } from "../broker/replica/gaps.ts"
 import { findFirstKept } from "../broker/replica/sparse-log.ts"
 import type { Replica } from "../broker/replica/state.ts"
-import { type Entries, isWritten } from "../transactions/entries.ts"
+import { isWritten, type TxnLogEntries } from "../transactions/entries.ts"
 
 export interface AbortedTransaction {
   readonly producerId: number
@@ -21,7 +21,7 @@ export class TransactionIndex {
   #last: unknown
 
   /** It begins again if the log was truncated below what it has read. */
-  advance(entries: Entries, highWatermark: number): this {
+  advance(entries: TxnLogEntries, highWatermark: number): this {
     if (highWatermark < this.#end || entries[this.#end - 1] !== this.#last) {
       this.#open.clear()
       this.#aborted.length = 0
@@ -72,7 +72,7 @@ const indexes = new WeakMap<Replica["log"], TransactionIndex>()
 export function transactionIndexOf(replica: Replica): TransactionIndex {
   const index = indexes.get(replica.log) ?? new TransactionIndex()
   indexes.set(replica.log, index)
-  return index.advance(replica.log as Entries, replica.highWatermark)
+  return index.advance(replica.log as TxnLogEntries, replica.highWatermark)
 }
 
 export const stableEndOf = (replica: Replica): number =>

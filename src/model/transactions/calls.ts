@@ -2,9 +2,9 @@ import type { Draft } from "immer"
 import { current } from "../../engine/draft/index.ts"
 import type { BrokerId } from "../broker/ids.ts"
 import { hasBudget } from "../budgets.ts"
-import { type Request, type RetriableError, verificationDelayed } from "./requests.ts"
-import type { Call, CallName, Transactional, View } from "./state.ts"
-import { isLateCall, isOutsideCall, type Transactions } from "./transactions.ts"
+import { type RetriableError, type TxnRequest, verificationDelayed } from "./requests.ts"
+import type { CallName, TransactionalState, TransactionalView, TxnCall } from "./state.ts"
+import { isLateCall, isOutsideCall, type TransactionSetup } from "./transactions.ts"
 
 /*
  * A request goes to the leader of a partition, and arrives at any broker that treats itself as that leader. So no sender keeps
@@ -12,59 +12,67 @@ import { isLateCall, isOutsideCall, type Transactions } from "./transactions.ts"
  * A lost response is a late copy of the request that arrives first (see late-requests.ts).
  */
 
-type OfKind<Kind extends Request["kind"]> = Extract<Request, { kind: Kind }>
+type OfKind<Kind extends TxnRequest["kind"]> = Extract<TxnRequest, { kind: Kind }>
 
 /** One request and the broker that it arrives at. */
-export interface Arrival {
+export interface CallArrival {
   readonly call: CallName
   readonly broker: BrokerId
 }
 
-export const arrivals = ({ logs }: Transactions, calls: readonly CallName[]): readonly Arrival[] =>
+export const listArrivals = ({ logs }: TransactionSetup, calls: readonly CallName[]): readonly CallArrival[] =>
   calls.flatMap((call) => logs.brokers.map((broker) => ({ call, broker })))
 
 /** The call of that name, if its request is of this kind. */
-export function callOf<Kind extends Request["kind"]>(
-  state: View,
+export function callOf<Kind extends TxnRequest["kind"]>(
+  state: TransactionalView,
   name: CallName,
   kind: Kind,
-): Call<OfKind<Kind>> | null {
+): TxnCall<OfKind<Kind>> | null {
   const call = state.calls[name]
-  return call?.request.kind === kind ? (call as Call<OfKind<Kind>>) : null
+  return call?.request.kind === kind ? (call as TxnCall<OfKind<Kind>>) : null
 }
 
-export const isOnItsWay = <R extends Request>(
-  call: Call<R> | null | undefined,
-): call is Call<R> & { readonly atLeader: null; readonly atCoordinator: null } =>
+export const isInFlight = <R extends TxnRequest>(
+  call: TxnCall<R> | null | undefined,
+): call is TxnCall<R> & { readonly atLeader: null; readonly atCoordinator: null } =>
   call?.atLeader === null && call.atCoordinator === null
 
-export function send(draft: Draft<Transactional>, name: CallName, request: Request): void {
-  draft.calls[name] = { request: current(request), atLeader: null, atCoordinator: null } as Draft<Call>
+export function send(draft: Draft<TransactionalState>, name: CallName, request: TxnRequest): void {
+  draft.calls[name] = { request: current(request), atLeader: null, atCoordinator: null } as Draft<TxnCall>
 }
 
 /** Changes where a call is. */
-export function move(draft: Draft<Transactional>, name: CallName, place: Partial<Omit<Call, "request">>): void {
+export function moveCall(
+  draft: Draft<TransactionalState>,
+  name: CallName,
+  place: Partial<Omit<TxnCall, "request">>,
+): void {
   Object.assign(draft.calls[name] ?? {}, place)
 }
 
 /** A record that has left its producer once may be in a log, so the producer can no longer reject it. */
-export function noteSent(draft: Draft<Transactional>, name: CallName): void {
+export function noteSent(draft: Draft<TransactionalState>, name: CallName): void {
   const request = draft.calls[name]?.request
-  if (request && "producer" in request && hasBudget(draft, "failedSends")) move(draft, name, { wasSent: true })
+  if (request && "producer" in request && hasBudget(draft, "failedSends")) moveCall(draft, name, { wasSent: true })
 }
 
 /** After a retriable error, the sender sends its request again, if it still waits for the response. */
-export function retry(draft: Draft<Transactional>, name: CallName, error: RetriableError = "NOT_COORDINATOR"): void {
+export function retry(
+  draft: Draft<TransactionalState>,
+  name: CallName,
+  error: RetriableError = "NOT_COORDINATOR",
+): void {
   const request = draft.calls[name]?.request
   if (isOutsideCall(name)) {
-    const given = request?.kind === "Produce" && error !== "NOT_LEADER" ? verificationDelayed : { error }
-    draft.outbox?.push({ ...given, call: name, atLeader: null })
+    const response = request?.kind === "Produce" && error !== "NOT_LEADER" ? verificationDelayed : { error }
+    draft.outbox?.push({ ...response, call: name, atLeader: null })
     draft.calls[name] = null
     return
   }
   const isDead =
     request !== undefined && "producer" in request && draft.producers[request.producer]?.status === "crashed"
   if (isLateCall(name) || isDead) draft.calls[name] = null
-  else move(draft, name, { atLeader: null, atCoordinator: null })
+  else moveCall(draft, name, { atLeader: null, atCoordinator: null })
   noteSent(draft, name)
 }

@@ -2,7 +2,7 @@ import * as z from "zod"
 import { countSchema } from "../broker/topics-config.ts"
 import { choice } from "../choice.ts"
 import { coordinatorChoices } from "./behaviour/coordinator.ts"
-import { corrections } from "./behaviour/corrections.ts"
+import { fixChoices } from "./behaviour/corrections.ts"
 import { groupChoices } from "./behaviour/group.ts"
 import { partitionChoices } from "./behaviour/partitions.ts"
 
@@ -54,10 +54,10 @@ export const transactionsSection = z.strictObject({
   ...coordinatorChoices,
   ...partitionChoices,
   ...groupChoices,
-  ...corrections,
+  ...fixChoices,
 })
 
-export type Rules = z.output<typeof transactionsSection>
+export type TransactionRules = z.output<typeof transactionsSection>
 
 /** What each budget of transactions limits, and its default in the model `transactions`. */
 export const transactionBudgets = {

@@ -10,25 +10,25 @@ export const offsetsLog: PartitionName = "__consumer_offsets-0"
 export type TransactionalId = string
 
 /** With KIP-890, the end of each transaction raises the producer epoch. With KIP-98, transactions share an epoch. */
-export type Protocol = "KIP-98" | "KIP-890"
+export type TxnProtocol = "KIP-98" | "KIP-890"
 
-export type Result = "commit" | "abort"
+export type TxnResult = "commit" | "abort"
 
 /** What InitProducerId gives a producer. */
-export interface Identity {
+export interface ProducerIdAndEpoch {
   readonly producerId: number
   readonly producerEpoch: number
 }
 
-export type Status = "Empty" | "Ongoing" | "PrepareCommit" | "PrepareAbort" | "CompleteCommit" | "CompleteAbort"
+export type TxnStatus = "Empty" | "Ongoing" | "PrepareCommit" | "PrepareAbort" | "CompleteCommit" | "CompleteAbort"
 
 /** What a coordinator knows about one transactional id (TransactionMetadata). */
-export interface TransactionState extends Identity {
-  readonly status: Status
+export interface TransactionMetadata extends ProducerIdAndEpoch {
+  readonly status: TxnStatus
   /** Sorted. */
   readonly partitions: readonly PartitionName[]
   /** The protocol of the last request that added a partition or ended a transaction. */
-  readonly protocol: Protocol
+  readonly protocol: TxnProtocol
   /** The producer id before this one, in the first state after the epochs have run out. */
   readonly previousId: number | null
   /** The producer id that follows once this transaction is complete, if the epochs have run out. */
@@ -47,22 +47,24 @@ export interface MemberOffset {
 }
 
 /** What an application writes. `value` numbers the writes of one transaction, from 1. An output names its `input`. */
-export type Payload = ({ readonly kind: "record"; readonly input?: number } | MemberOffset) & { readonly value: number }
+export type TxnPayload = ({ readonly kind: "record"; readonly input?: number } | MemberOffset) & {
+  readonly value: number
+}
 
 /** A write of a transaction in a log. */
-export type Written = Payload &
-  Identity & {
+export type TxnLogRecord = TxnPayload &
+  ProducerIdAndEpoch & {
     readonly sequence: number
     /** The number of the application's transaction. It is for properties and timelines: no broker knows it. */
     readonly transaction: number
   }
 
 /** Ends whatever transaction its producer id has open in a partition. */
-export interface Marker extends Identity {
+export interface TxnMarker extends ProducerIdAndEpoch {
   readonly kind: "marker"
-  readonly result: Result
+  readonly result: TxnResult
   readonly coordinatorEpoch: number
-  readonly protocol: Protocol
+  readonly protocol: TxnProtocol
   /** The offset of the decision in the coordinator's log. Only with `repeatedMarker: recognised`. */
   readonly decidedAt?: number
 }
@@ -71,28 +73,31 @@ export interface Marker extends Identity {
 export interface StateRecord {
   readonly kind: "state"
   readonly id: TransactionalId
-  readonly state: TransactionState | null
+  readonly state: TransactionMetadata | null
 }
 
 /** A record of the group coordinator's log: the member that has the input partition in a generation of the group. */
-export interface Assignment {
+export interface InputAssignment {
   readonly kind: "assignment"
   readonly generation: number
   readonly owner: number
 }
 
-export type Content = Written | Marker | StateRecord | MemberOffset | Assignment
+export type TxnLogContent = TxnLogRecord | TxnMarker | StateRecord | MemberOffset | InputAssignment
 
 /** An entry of a log, with the leader epoch in which it was appended. A record outside transactions has no `content`. */
-export interface LogEntry {
+export interface TxnLogEntry {
   readonly epoch: number
-  readonly content?: Content
+  readonly content?: TxnLogContent
 }
 
 /** The entries of a log by offset. Those that retention has deleted are null. */
-export type Entries = readonly (LogEntry | null)[]
+export type TxnLogEntries = readonly (TxnLogEntry | null)[]
 
-export const isWritten = (content: Content | undefined): content is Written =>
+export const isWritten = (content: TxnLogContent | undefined): content is TxnLogRecord =>
   content !== undefined && "transaction" in content
 
-export const identityOf = ({ producerId, producerEpoch }: Identity): Identity => ({ producerId, producerEpoch })
+export const identityOf = ({ producerId, producerEpoch }: ProducerIdAndEpoch): ProducerIdAndEpoch => ({
+  producerId,
+  producerEpoch,
+})

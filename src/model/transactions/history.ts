@@ -1,34 +1,34 @@
 import type { Draft } from "immer"
 import type { PartitionName } from "../broker/ids.ts"
-import type { Rules } from "./config.ts"
+import type { TransactionRules } from "./config.ts"
 import {
-  type Identity,
-  type Result,
-  type Status,
+  type ProducerIdAndEpoch,
   type TransactionalId,
-  type TransactionState,
+  type TransactionMetadata,
+  type TxnResult,
+  type TxnStatus,
   transactionLog,
 } from "./entries.ts"
-import { type GroupHistory, noGroupHistory } from "./group/state.ts"
-import type { Logs } from "./logs.ts"
-import type { CoordinatorRequest, Produce, ProducerNumber, Request, TransactionError } from "./requests.ts"
-import type { Transactional, Write } from "./state.ts"
+import { type InputGroupHistory, noGroupHistory } from "./group/state.ts"
+import type { TransactionLogs } from "./logs.ts"
+import type { CoordinatorRequest, ProducerNumber, TransactionError, TxnProduce, TxnRequest } from "./requests.ts"
+import type { TransactionalState, TxnWrite } from "./state.ts"
 
 /** A transaction as its application has seen it. */
-export interface Begun {
+export interface BegunTransaction {
   readonly producer: ProducerNumber
   /** All that the application means to write. */
-  readonly writes: readonly Write[]
+  readonly writes: readonly TxnWrite[]
   /** What it has called, and whether that has returned with success. */
-  readonly called: Result | null
+  readonly called: TxnResult | null
   readonly hasSucceeded: boolean
 }
 
 /** A change of a coordinator's log that a producer caused after a later one of its id had been initialised. */
 export interface FencedWrite {
   readonly producer: ProducerNumber
-  readonly request: Request["kind"]
-  readonly status: Status
+  readonly request: TxnRequest["kind"]
+  readonly status: TxnStatus
   /** Where the record is in the log. It may never be committed. */
   readonly offset: number
   readonly leaderEpoch: number
@@ -37,14 +37,14 @@ export interface FencedWrite {
 /** A change of an id that Kafka's coordinator would reject with an IllegalStateException. `Dead` deletes the id. */
 export interface IllegalTransition {
   readonly id: TransactionalId
-  readonly from: Status
-  readonly to: Status | "Dead"
+  readonly from: TxnStatus
+  readonly to: TxnStatus | "Dead"
   readonly producerEpoch: number
 }
 
 /** The moment at which a producer got an error. */
 export interface ErrorContext {
-  readonly request: Request["kind"]
+  readonly request: TxnRequest["kind"]
   /** The logs that the request depends on, and that a deposed leader was still serving. */
   readonly deposed: readonly PartitionName[]
 }
@@ -52,11 +52,11 @@ export interface ErrorContext {
 /** Facts that no process knows. They are recorded for the properties. Guards and choices never read them. */
 export interface TransactionHistory {
   /** By the number of the transaction. */
-  readonly begun: Readonly<Record<number, Begun>>
+  readonly begun: Readonly<Record<number, BegunTransaction>>
   /** The producers of each id, in the order of their first identities. A deposed coordinator can answer late. */
   readonly initialised: Readonly<Record<TransactionalId, readonly ProducerNumber[]>>
   /** Every identity that each producer has been given. */
-  readonly identities: Readonly<Record<ProducerNumber, readonly Identity[]>>
+  readonly identities: Readonly<Record<ProducerNumber, readonly ProducerIdAndEpoch[]>>
   readonly fencedWrites: readonly FencedWrite[]
   readonly illegalTransition: IllegalTransition | null
   /** The last error that has made each producer abort or fail. */
@@ -68,11 +68,11 @@ export interface TransactionHistory {
   /** The timeouts and expiries so far, each as `budget/id`. Absent with a single transactional id, where the budgets show them. */
   readonly faultsOfIds?: readonly string[]
   /** The offsets of the records that a consumer has last read from the start of each partition, and where that read ended. */
-  readonly fetched: Readonly<Record<PartitionName, Fetched>>
-  readonly group: GroupHistory
+  readonly fetched: Readonly<Record<PartitionName, FetchedTxnRecords>>
+  readonly group: InputGroupHistory
 }
 
-export interface Fetched {
+export interface FetchedTxnRecords {
   readonly records: readonly { readonly offset: number; readonly transaction: number; readonly value: number }[]
   readonly end: number
 }
@@ -88,9 +88,14 @@ export const noTransactionHistory: TransactionHistory = {
   group: noGroupHistory,
 }
 
-type Noted = Pick<Draft<Transactional>, "history">
+type HistoryDraft = Pick<Draft<TransactionalState>, "history">
 
-export function noteIdentity({ history }: Noted, producer: ProducerNumber, id: TransactionalId, given: Identity): void {
+export function noteIdentity(
+  { history }: HistoryDraft,
+  producer: ProducerNumber,
+  id: TransactionalId,
+  given: ProducerIdAndEpoch,
+): void {
   history.identities[producer] = [...(history.identities[producer] ?? []), given]
   const order = history.initialised[id] ?? []
   if (order.includes(producer)) return
@@ -98,14 +103,14 @@ export function noteIdentity({ history }: Noted, producer: ProducerNumber, id: T
   history.initialised[id] = [...order.filter((other) => !later.includes(other)), producer, ...later]
 }
 
-const isAfter = (one: Identity, other: Identity): boolean =>
+const isAfter = (one: ProducerIdAndEpoch, other: ProducerIdAndEpoch): boolean =>
   one.producerId === other.producerId ? one.producerEpoch > other.producerEpoch : one.producerId > other.producerId
 
 /** A deposed leader soon resigns, so later states do not show whether one can have sent an error. */
 export function noteError(
-  { logs }: { readonly logs: Logs },
-  draft: Draft<Transactional>,
-  request: CoordinatorRequest | Produce,
+  { logs }: { readonly logs: TransactionLogs },
+  draft: Draft<TransactionalState>,
+  request: CoordinatorRequest | TxnProduce,
   error: TransactionError,
 ): void {
   const { history } = draft
@@ -118,23 +123,27 @@ export function noteError(
   history.errorContexts[request.producer] = { request: request.kind, deposed }
 }
 
-export function noteRefusalOfFenced({ history }: Noted, producer: ProducerNumber, error: TransactionError): void {
+export function noteRefusalOfFenced(
+  { history }: HistoryDraft,
+  producer: ProducerNumber,
+  error: TransactionError,
+): void {
   if (error !== "INVALID_PRODUCER_EPOCH") history.misled = { producer, error }
 }
 
-export function noteFaultOfId({ history }: Noted, budget: string, id: TransactionalId): void {
+export function noteFaultOfId({ history }: HistoryDraft, budget: string, id: TransactionalId): void {
   history.faultsOfIds = [...new Set([...(history.faultsOfIds ?? []), `${budget}/${id}`])].sort()
 }
 
 /** Notes what has become of a transaction. */
-export function noteOutcome({ history }: Noted, transaction: number, outcome: Partial<Begun>): void {
+export function noteOutcome({ history }: HistoryDraft, transaction: number, outcome: Partial<BegunTransaction>): void {
   Object.assign(history.begun[transaction] ?? {}, outcome)
 }
 
 /** A first InitProducerId is left out: it names no identity, so no coordinator can tell whose it is. */
 export function noteWrite(
-  { history }: Noted,
-  request: Request,
+  { history }: HistoryDraft,
+  request: TxnRequest,
   write: Omit<FencedWrite, "producer" | "request">,
 ): void {
   if (request.kind === "WriteTxnMarkers" || (request.kind === "InitProducerId" && request.identity === null)) return
@@ -142,10 +151,10 @@ export function noteWrite(
   history.fencedWrites.push({ producer: request.producer, request: request.kind, ...write })
 }
 
-const idle: readonly Status[] = ["Empty", "CompleteCommit", "CompleteAbort"]
+const idle: readonly TxnStatus[] = ["Empty", "CompleteCommit", "CompleteAbort"]
 
 /** TransactionState.VALID_PREVIOUS_STATES. The model goes from Ongoing to PrepareAbort without PrepareEpochFence. */
-const validPrevious: Readonly<Record<IllegalTransition["to"], readonly Status[]>> = {
+const validPrevious: Readonly<Record<IllegalTransition["to"], readonly TxnStatus[]>> = {
   Empty: idle,
   Ongoing: [...idle, "Ongoing"],
   PrepareCommit: ["Ongoing"],
@@ -157,11 +166,11 @@ const validPrevious: Readonly<Record<IllegalTransition["to"], readonly Status[]>
 
 /** Notes a change of a coordinator's memory if it is illegal. Its log cannot show that, since it also holds writes that have failed. */
 export function noteTransition(
-  { history }: Noted,
-  { maxEpoch }: Rules,
+  { history }: HistoryDraft,
+  { maxEpoch }: TransactionRules,
   id: TransactionalId,
-  before: TransactionState | undefined,
-  next: TransactionState | null,
+  before: TransactionMetadata | undefined,
+  next: TransactionMetadata | null,
 ): void {
   const from = before?.status ?? "Empty"
   const to = next?.status ?? "Dead"

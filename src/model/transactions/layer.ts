@@ -9,14 +9,14 @@ import { repeatActions } from "./late-requests.ts"
 import { partitionActions } from "./partition/actions.ts"
 import { readActions } from "./partition/read.ts"
 import { producerActions } from "./producer/actions.ts"
-import { ended } from "./producer/errors.ts"
+import { inactiveProducer } from "./producer/errors.ts"
 import { initialise } from "./producer/next-request.ts"
-import type { Transactional } from "./state.ts"
-import { predecessorOf, type Transactions } from "./transactions.ts"
+import type { TransactionalState } from "./state.ts"
+import { predecessorOf, type TransactionSetup } from "./transactions.ts"
 
 /* What a model needs to have transactions, whatever keeps its logs. */
 
-type OwnState = Omit<Transactional, "budgets" | "history">
+type OwnState = Omit<TransactionalState, "budgets" | "history">
 
 export const transactionComponents: Components<OwnState> = {
   producers: "each",
@@ -27,7 +27,7 @@ export const transactionComponents: Components<OwnState> = {
   slowReads: "one",
 }
 
-export const transactionActions = (transactions: Transactions): readonly Action<Transactional>[] => [
+export const transactionActions = (transactions: TransactionSetup): readonly Action<TransactionalState>[] => [
   ...coordinatorActions(transactions),
   ...partitionActions(transactions),
   ...producerActions(transactions),
@@ -43,8 +43,8 @@ export const promptActions = {
 } as const
 
 /** No coordinator has loaded its log, and no producer has started. */
-export const beforeTransactions = ({ producers, members, logs, calls }: Transactions): OwnState => ({
-  producers: Object.fromEntries(producers.map((producer) => [producer, ended("absent")])),
+export const initialTransactionState = ({ producers, members, logs, calls }: TransactionSetup): OwnState => ({
+  producers: Object.fromEntries(producers.map((producer) => [producer, inactiveProducer("absent")])),
   members: Object.fromEntries(
     members.map((member) => [member, member === 1 ? { ...unassigned(1), isOwner: true } : unassigned(0)]),
   ),
@@ -55,15 +55,15 @@ export const beforeTransactions = ({ producers, members, logs, calls }: Transact
 })
 
 /** Starts the first producer of each id, and runs these actions until it is ready. No consumer has a position yet. */
-export const withFirstProducers = <S extends Transactional>(
-  transactions: Transactions,
+export const withFirstProducers = <S extends TransactionalState>(
+  transactions: TransactionSetup,
   state: S,
   actions: readonly Action<S>[],
 ): S =>
   changed(state, (draft) => {
     for (const producer of transactions.producers)
       if (predecessorOf(transactions, producer) === undefined)
-        initialise(transactions, draft as Draft<Transactional>, producer)
+        initialise(transactions, draft as Draft<TransactionalState>, producer)
     deliver<S>(
       draft,
       actions

@@ -1,47 +1,52 @@
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
-import type { Content, Entries } from "./entries.ts"
-import type { Transactional, View } from "./state.ts"
+import type { TxnLogContent, TxnLogEntries } from "./entries.ts"
+import type { TransactionalState, TransactionalView } from "./state.ts"
 
 /** A partition as its leader has it. */
 export interface LeaderLog {
   readonly leaderEpoch: number
   readonly highWatermark: number
-  readonly entries: Entries
+  readonly entries: TxnLogEntries
 }
 
 /** All that transactions need of replication. Replicas on brokers provide it, and so does one log for each partition. */
-export interface Logs {
+export interface TransactionLogs {
   /** Every broker that can lead. */
   readonly brokers: readonly BrokerId[]
   /** Null unless the broker runs and treats itself as the leader. A deposed leader does until it learns of its successor. */
-  leader(state: View, broker: BrokerId, partition: PartitionName): LeaderLog | null
+  leader(state: TransactionalView, broker: BrokerId, partition: PartitionName): LeaderLog | null
   /** Whether no later leader has been chosen, so that this one has every committed entry. No broker knows that: it is for properties. */
-  isLatest(state: View, broker: BrokerId, partition: PartitionName): boolean
+  isLatest(state: TransactionalView, broker: BrokerId, partition: PartitionName): boolean
   /** Whether that leader has enough replicas in sync for acks=all. */
-  takesWrites(state: View, broker: BrokerId, partition: PartitionName): boolean
+  takesWrites(state: TransactionalView, broker: BrokerId, partition: PartitionName): boolean
   /** Appends a batch at that leader, and returns its first offset. */
-  append(draft: Draft<Transactional>, broker: BrokerId, partition: PartitionName, batch: readonly Content[]): number
+  append(
+    draft: Draft<TransactionalState>,
+    broker: BrokerId,
+    partition: PartitionName,
+    batch: readonly TxnLogContent[],
+  ): number
   /** Whether the state is plain data and no draft, so that a log can be read without a copy. */
   readonly isPlain?: true
   /** Whether a broker that once led the partition may have no replica of it now. Only older rules depend on that. */
-  mayHaveMoved?(state: View, partition: PartitionName): boolean
+  mayHaveMoved?(state: TransactionalView, partition: PartitionName): boolean
   /** Whether the deletion of the partition's topic has begun. It is for properties, and absent where no topic can be deleted. */
-  isDeleted?(state: View, partition: PartitionName): boolean
+  isDeleted?(state: TransactionalView, partition: PartitionName): boolean
   /** For properties: whether the deletion is over, so that no replica is left and this broker no longer knows the partition. */
-  isGone?(state: View, broker: BrokerId, partition: PartitionName): boolean
+  isGone?(state: TransactionalView, broker: BrokerId, partition: PartitionName): boolean
   /** For properties: whether the leader from the start of the run still leads, with the same leader epoch and broker epoch. */
-  hasKeptLeader?(state: View, partition: PartitionName): boolean
+  hasKeptLeader?(state: TransactionalView, partition: PartitionName): boolean
   /** Present if a user's rule decides whether a leader acknowledges a write. */
-  acknowledges?(state: View, broker: BrokerId, partition: PartitionName, offset: number): boolean
+  acknowledges?(state: TransactionalView, broker: BrokerId, partition: PartitionName, offset: number): boolean
   /** Whether two brokers can exchange a request and its response. */
-  connects(state: View, from: BrokerId, to: BrokerId): boolean
+  connects(state: TransactionalView, from: BrokerId, to: BrokerId): boolean
 }
 
 /** Whether a leader can acknowledge a write with acks=all. */
 export const isCommitted = (
-  logs: Logs,
-  state: View,
+  logs: TransactionLogs,
+  state: TransactionalView,
   broker: BrokerId,
   partition: PartitionName,
   offset: number,
@@ -50,9 +55,9 @@ export const isCommitted = (
   ((logs.leader(state, broker, partition)?.highWatermark ?? 0) > offset && logs.takesWrites(state, broker, partition))
 
 /** Why a broker takes no write with acks=all. Null if it does. */
-export function obstacleToWrite(
-  logs: Logs,
-  state: View,
+export function findWriteError(
+  logs: TransactionLogs,
+  state: TransactionalView,
   broker: BrokerId,
   partition: PartitionName,
 ): "NOT_LEADER" | "NOT_ENOUGH_REPLICAS" | null {

@@ -1,5 +1,13 @@
 import type { PartitionName } from "../broker/ids.ts"
-import type { Identity, Marker, MemberOffset, Protocol, Result, TransactionalId, Written } from "./entries.ts"
+import type {
+  MemberOffset,
+  ProducerIdAndEpoch,
+  TransactionalId,
+  TxnLogRecord,
+  TxnMarker,
+  TxnProtocol,
+  TxnResult,
+} from "./entries.ts"
 
 /** The position of a producer in the configuration, from 1. */
 export type ProducerNumber = number
@@ -13,12 +21,12 @@ interface FromProducer {
 /** A producer that raises its own epoch names its identity (KIP-360). A new one has none. */
 export interface InitProducerId extends FromProducer {
   readonly kind: "InitProducerId"
-  readonly identity: Identity | null
+  readonly identity: ProducerIdAndEpoch | null
 }
 
 export interface AddPartitionsToTxn extends FromProducer {
   readonly kind: "AddPartitionsToTxn"
-  readonly identity: Identity
+  readonly identity: ProducerIdAndEpoch
   readonly partition: PartitionName
   /** A producer outside the model names any number of partitions. These then count in place of `partition`. */
   readonly all?: readonly PartitionName[]
@@ -26,25 +34,25 @@ export interface AddPartitionsToTxn extends FromProducer {
 
 export interface EndTxn extends FromProducer {
   readonly kind: "EndTxn"
-  readonly identity: Identity
-  readonly result: Result
-  readonly protocol: Protocol
+  readonly identity: ProducerIdAndEpoch
+  readonly result: TxnResult
+  readonly protocol: TxnProtocol
 }
 
 /** With an offset as its payload, it stands for TxnOffsetCommit. */
-export interface Produce extends FromProducer {
+export interface TxnProduce extends FromProducer {
   readonly kind: "Produce"
   readonly partition: PartitionName
-  readonly written: Written
+  readonly written: TxnLogRecord
   /** The other records of the batch. */
-  readonly more?: readonly Written[]
-  readonly protocol: Protocol
+  readonly more?: readonly TxnLogRecord[]
+  readonly protocol: TxnProtocol
   /** The log will reject the bytes of the batch. The leader finds that out only after it has asked the coordinator. */
   readonly isInvalid?: boolean
 }
 
 /** A commit outside transactions, by the consumer that belongs to a producer. */
-export interface OffsetCommit extends FromProducer {
+export interface PlainOffsetCommit extends FromProducer {
   readonly kind: "OffsetCommit"
   readonly partition: PartitionName
   readonly committed: MemberOffset
@@ -56,12 +64,12 @@ export interface WriteTxnMarkers {
   readonly coordinator: number
   readonly id: TransactionalId
   readonly partition: PartitionName
-  readonly marker: Marker
+  readonly marker: TxnMarker
 }
 
 export type CoordinatorRequest = InitProducerId | AddPartitionsToTxn | EndTxn
 
-export type Request = CoordinatorRequest | Produce | OffsetCommit | WriteTxnMarkers
+export type TxnRequest = CoordinatorRequest | TxnProduce | PlainOffsetCommit | WriteTxnMarkers
 
 export type TransactionError =
   /** The sender tries again. */
@@ -92,18 +100,18 @@ export type RetriableError =
   | "COORDINATOR_LOAD_IN_PROGRESS"
   | "CONCURRENT_TRANSACTIONS"
 
-export interface Answer<Error = TransactionError> {
+export interface TxnResponse<Error = TransactionError> {
   readonly error: Error | null
   /** A record has failed its verification, and has not reached the log. */
   readonly isUnverified?: true
   /** The identity with which the producer continues, if it changes. */
-  readonly identity?: Identity
+  readonly identity?: ProducerIdAndEpoch
 }
 
 /** The response for a client outside the model. */
-export type OutsideAnswer = Answer<TransactionError | RetriableError>
+export type ExternalTxnResponse = TxnResponse<TransactionError | RetriableError>
 
 /** A leader reports every transient coordinator error as the one error that all producers retry (ReplicaManager.handleProduceAppend). */
-export const verificationDelayed: OutsideAnswer = { error: "NOT_ENOUGH_REPLICAS", isUnverified: true }
+export const verificationDelayed: ExternalTxnResponse = { error: "NOT_ENOUGH_REPLICAS", isUnverified: true }
 
-export const success: Answer = { error: null }
+export const success: TxnResponse = { error: null }

@@ -3,14 +3,14 @@ import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import { retry } from "./calls.ts"
 import { transactionLog } from "./entries.ts"
 import { outlivesLeadership } from "./group/answers.ts"
-import type { Transactional } from "./state.ts"
-import type { Transactions } from "./transactions.ts"
+import type { TransactionalState } from "./state.ts"
+import type { TransactionSetup } from "./transactions.ts"
 
 /**
  * Drops what brokers had in memory as leaders in an epoch that has ended for them. The senders of their requests try again. Every
  * step that can end a leadership must call this (TransactionCoordinator.onResignation).
  */
-export function forgetEndedLeaderships(transactions: Transactions, draft: Draft<Transactional>): void {
+export function forgetEndedLeaderships(transactions: TransactionSetup, draft: Draft<TransactionalState>): void {
   const { logs, calls } = transactions
   const hasEnded = (broker: BrokerId, partition: PartitionName, epoch: number): boolean =>
     logs.leader(draft, broker, partition)?.leaderEpoch !== epoch

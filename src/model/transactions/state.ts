@@ -1,10 +1,10 @@
 import type { Visible } from "../../engine/model.ts"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
-import type { Identity, Payload, Result, TransactionalId, TransactionState } from "./entries.ts"
-import type { Member } from "./group/state.ts"
+import type { ProducerIdAndEpoch, TransactionalId, TransactionMetadata, TxnPayload, TxnResult } from "./entries.ts"
+import type { InputConsumer } from "./group/state.ts"
 import type { TransactionHistory } from "./history.ts"
-import type { Answer, OutsideAnswer, Produce, ProducerNumber, Request } from "./requests.ts"
+import type { ExternalTxnResponse, ProducerNumber, TxnProduce, TxnRequest, TxnResponse } from "./requests.ts"
 
 /** Names a request in flight by its sender: `producer1`, `late1`, or a coordinator's marker for one partition. */
 export type CallName = string
@@ -21,7 +21,7 @@ export type AtLeader = { readonly broker: BrokerId; readonly leaderEpoch: number
 )
 
 /** A request that has no response yet. It is on its way while it is neither at a leader nor at a coordinator. */
-export interface Call<R extends Request = Request> {
+export interface TxnCall<R extends TxnRequest = TxnRequest> {
   readonly request: R
   readonly atLeader: AtLeader | null
   /** The coordinator whose write it waits for. */
@@ -32,16 +32,16 @@ export interface Call<R extends Request = Request> {
 
 /** A change that a coordinator has appended to its log. It applies to its memory once it is committed. */
 export interface PendingWrite {
-  readonly next: TransactionState | null
+  readonly next: TransactionMetadata | null
   readonly offset: number
   /** The request that caused it, and its response. */
   readonly call: CallName | null
-  readonly answer: Answer
+  readonly answer: TxnResponse
 }
 
 /** A transactional id in a coordinator's memory. */
-export interface KnownId {
-  readonly state: TransactionState
+export interface CachedTransaction {
+  readonly state: TransactionMetadata
   readonly pending: PendingWrite | null
   /** With KIP-98: whether the epoch was raised in memory for an abort that has not completed. */
   readonly isFencing?: true
@@ -52,65 +52,65 @@ export interface KnownId {
 }
 
 /** The memory of a transaction coordinator that has loaded its log. */
-export interface Coordinator {
+export interface TxnCoordinator {
   /** The leader epoch of its partition. */
   readonly epoch: number
-  readonly ids: Readonly<Record<TransactionalId, KnownId>>
+  readonly ids: Readonly<Record<TransactionalId, CachedTransaction>>
 }
 
-export interface Write {
+export interface TxnWrite {
   readonly partition: PartitionName
-  readonly payload: Payload
+  readonly payload: TxnPayload
 }
 
 /** The transaction that an application is in. */
-export interface OpenTransaction {
+export interface ProducerTransaction {
   readonly number: number
   /** The writes that are not acknowledged yet, in their order. */
-  readonly writes: readonly Write[]
+  readonly writes: readonly TxnWrite[]
   /** What the application calls after them. */
-  readonly result: Result
+  readonly result: TxnResult
   /** The partitions that the producer has added, or with KIP-890 has sent a record to. */
   readonly partitions: readonly PartitionName[]
 }
 
 /** One instance of a transactional producer, with its application. */
-export interface Producer {
+export interface TxnProducer {
   /** `failed`: it has got a fatal error, such as PRODUCER_FENCED. */
   readonly status: "absent" | "initialising" | "ready" | "inTransaction" | "failed" | "crashed"
-  readonly identity: Identity | null
+  readonly identity: ProducerIdAndEpoch | null
   /** The next sequence number of each partition that it has written to in this epoch. */
   readonly sequences: Readonly<Record<PartitionName, number>>
-  readonly transaction: OpenTransaction | null
+  readonly transaction: ProducerTransaction | null
   /** Whether it calls InitProducerId after this transaction (KIP-360). */
   readonly needsEpoch: boolean
 }
 
 /** The lowest batch for which a leader has begun a verification since the producer's last append (VerificationStateEntry). */
-export interface FirstAttempt extends Pick<Produce, "partition" | "written" | "protocol"> {
+export interface FirstAttempt extends Pick<TxnProduce, "partition" | "written" | "protocol"> {
   readonly broker: BrokerId
   readonly leaderEpoch: number
 }
 
 /** The part of a state that transactions add, whatever keeps the logs. */
-export interface Transactional {
+export interface TransactionalState {
   readonly budgets: Budgets
-  readonly producers: Readonly<Record<ProducerNumber, Producer>>
+  readonly producers: Readonly<Record<ProducerNumber, TxnProducer>>
   /** The consumer of each producer. There are none without an `application`. */
-  readonly members: Readonly<Record<ProducerNumber, Member>>
+  readonly members: Readonly<Record<ProducerNumber, InputConsumer>>
   /** By broker. Null unless it leads the coordinator's partition and has loaded it. */
-  readonly coordinators: Readonly<Record<BrokerId, Coordinator | null>>
-  readonly calls: Readonly<Record<CallName, Call | null>>
+  readonly coordinators: Readonly<Record<BrokerId, TxnCoordinator | null>>
+  readonly calls: Readonly<Record<CallName, TxnCall | null>>
   /** The last number of a transaction, and the last producer id. */
   readonly issued: { readonly transactions: number; readonly producerIds: number }
   /** By partition, a read that will look at the high watermark again. Only with `highWatermarkReads: twice`. */
   readonly slowReads: Readonly<Record<PartitionName, { readonly broker: BrokerId; readonly leaderEpoch: number }>>
   /** The responses for producers outside the model, until they are collected. Only a served cluster has them. */
-  readonly outbox?: readonly (OutsideAnswer & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
+  readonly outbox?: readonly (ExternalTxnResponse & { readonly call: CallName; readonly atLeader: AtLeader | null })[]
   /** By producer id and partition. Only producers outside the model send a batch before the last one has succeeded. */
   readonly firstAttempts?: Readonly<Record<string, FirstAttempt>>
   readonly history: TransactionHistory
 }
 
 /** What guards see of it. */
-export type View = Visible<Transactional>
+export type TransactionalView = Visible<TransactionalState>

@@ -2,16 +2,16 @@ import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../broker/ids.ts"
 import type { Budgets } from "../budgets.ts"
 import { upTo } from "../up-to.ts"
-import type { Rules } from "./config.ts"
-import { type MemberOffset, offsetsLog, type Protocol, type Result, type TransactionalId } from "./entries.ts"
-import type { Logs } from "./logs.ts"
+import type { TransactionRules } from "./config.ts"
+import { type MemberOffset, offsetsLog, type TransactionalId, type TxnProtocol, type TxnResult } from "./entries.ts"
+import type { TransactionLogs } from "./logs.ts"
 import type { ProducerNumber, TransactionError } from "./requests.ts"
-import type { CallName, Transactional, View } from "./state.ts"
+import type { CallName, TransactionalState, TransactionalView } from "./state.ts"
 
 /** The transactions of a cluster, as their actions and properties use them. */
-export interface Transactions {
-  readonly rules: Rules
-  readonly logs: Logs
+export interface TransactionSetup {
+  readonly rules: TransactionRules
+  readonly logs: TransactionLogs
   /** The budgets at the start of a run. */
   readonly budgets: Budgets
   readonly producers: readonly ProducerNumber[]
@@ -25,9 +25,13 @@ export interface Transactions {
   /** The names of all requests that can be in flight, by their senders. */
   readonly calls: Readonly<Record<"producers" | "markers" | "late", readonly CallName[]>>
   /** The check of a whole group coordinator, where one takes the place of the group with one input partition. */
-  readonly checkOffsets?: (broker: BrokerId, committed: MemberOffset, state: View) => TransactionError | null
+  readonly checkOffsets?: (
+    broker: BrokerId,
+    committed: MemberOffset,
+    state: TransactionalView,
+  ) => TransactionError | null
   /** Tells the application of such a group that its call to commit or abort has returned. */
-  readonly onEnd?: (draft: Draft<Transactional>, producer: ProducerNumber, result: Result) => void
+  readonly onEnd?: (draft: Draft<TransactionalState>, producer: ProducerNumber, result: TxnResult) => void
 }
 
 /** More late requests than these are never in flight together. */
@@ -42,12 +46,12 @@ export const isOutsideCall = (name: CallName): boolean => name.startsWith("outsi
 
 export const isLateCall = (name: CallName): boolean => name.startsWith("late")
 
-export function transactionsFrom(
-  rules: Rules,
-  logs: Logs,
+export function createTransactionSetup(
+  rules: TransactionRules,
+  logs: TransactionLogs,
   dataPartitions: readonly PartitionName[],
   budgets: Budgets,
-): Transactions {
+): TransactionSetup {
   const { lateRequests = 0, lateMarkers = 0, failedSends = 0 } = budgets
   const producers = upTo(rules.producers.length)
   const ids = [...new Set(rules.producers.map(({ transactionalId = rules.transactionalId }) => transactionalId))]
@@ -63,13 +67,13 @@ export function transactionsFrom(
   return { rules, logs, budgets, producers, members, ids, dataPartitions, partitions, calls }
 }
 
-export const idOf = ({ rules }: Transactions, producer: ProducerNumber): TransactionalId =>
+export const idOf = ({ rules }: TransactionSetup, producer: ProducerNumber): TransactionalId =>
   rules.producers[producer - 1]?.transactionalId ?? rules.transactionalId
 
 /** A producer uses the newest protocol that both it and the cluster know. */
-export const protocolOf = ({ rules }: Transactions, producer: ProducerNumber): Protocol =>
+export const protocolOf = ({ rules }: TransactionSetup, producer: ProducerNumber): TxnProtocol =>
   rules.producers[producer - 1]?.protocol === "KIP-98" ? "KIP-98" : rules.version
 
 /** The producer of the same id that starts before this one. */
-export const predecessorOf = (transactions: Transactions, producer: ProducerNumber): ProducerNumber | undefined =>
+export const predecessorOf = (transactions: TransactionSetup, producer: ProducerNumber): ProducerNumber | undefined =>
   upTo(producer - 1).findLast((earlier) => idOf(transactions, earlier) === idOf(transactions, producer))

@@ -7,8 +7,8 @@ import { lateConfig } from "../network/timing.ts"
 import {
   aboutPrompt,
   budgetsOfTransactions,
-  mistakesInTransactions,
   transactionsWithZooKeeper,
+  validateTransactionConfig,
   withTransactionBudgets,
 } from "../transactions/replicated/config.ts"
 import { upTo } from "../up-to.ts"
@@ -114,7 +114,7 @@ export const clusterConfig = z
     checkGroups(zookeeper, zookeeper.servers, context)
     for (const { path, message } of findTopicErrors(kafka))
       context.addIssue({ code: "custom", path: ["kafka", "topics", ...path], message })
-    for (const issue of mistakesInTransactions(config)) context.addIssue({ code: "custom", ...issue })
+    for (const issue of validateTransactionConfig(config)) context.addIssue({ code: "custom", ...issue })
   })
   .overwrite(withTransactionBudgets)
 

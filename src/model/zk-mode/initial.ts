@@ -2,7 +2,7 @@ import { type ColdDataPlane, dataPlaneComponents, initialTopics, newColdDataPlan
 import { brokerProcess } from "../broker/names.ts"
 import { emptyChannels } from "../network/channels.ts"
 import { allLinks, linkName } from "../network/state.ts"
-import type { Planted } from "../zookeeper/index.ts"
+import type { InitialZnode } from "../zookeeper/index.ts"
 import type { ZkKafka } from "./kafka.ts"
 import { paths } from "./paths.ts"
 import type { ClusterState } from "./state.ts"
@@ -22,8 +22,8 @@ export const kafkaComponents = {
 } as const
 
 /** The ZooKeeper nodes of a cluster that has its topics and has never had a controller. */
-export function kafkaNodes(kafka: ZkKafka): Planted[] {
-  const topics = initialTopics(kafka).flatMap(({ topic, topicId, settings, assignment }): Planted[] => [
+export function kafkaNodes(kafka: ZkKafka): InitialZnode[] {
+  const topics = initialTopics(kafka).flatMap(({ topic, topicId, settings, assignment }): InitialZnode[] => [
     { path: paths.topicConfig(topic), data: settings },
     { path: paths.topic(topic), data: { topicId, assignment } },
     { path: paths.partitions(topic), data: null },

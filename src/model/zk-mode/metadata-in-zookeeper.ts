@@ -2,7 +2,7 @@ import { targetReplicas } from "../broker/decisions/reassignment.ts"
 import type { BrokerId, TopicName } from "../broker/ids.ts"
 import { partitionName } from "../broker/names.ts"
 import type { CommittedPartition, StoredMetadata, StoredMetadataOfTopic } from "../broker/stored-metadata.ts"
-import { authoritativeTree, children, type Tree, type ZooKeeperState } from "../zookeeper/index.ts"
+import { authoritativeTree, type DataTree, listChildren, type ZooKeeperState } from "../zookeeper/index.ts"
 import { assignmentIn } from "./controller/assignments.ts"
 import type { StoredPartition, StoredTopic } from "./controller/state.ts"
 import { paths } from "./paths.ts"
@@ -14,17 +14,17 @@ interface MetadataInZooKeeper extends StoredMetadata {
   readonly partitions: readonly InZooKeeper[]
 }
 
-const byTree = new WeakMap<Tree, MetadataInZooKeeper>()
+const byTree = new WeakMap<DataTree, MetadataInZooKeeper>()
 
 export const metadataInZooKeeper = (state: ZooKeeperState): MetadataInZooKeeper => metadataIn(authoritativeTree(state))
 
 /** The metadata in a ZooKeeper tree. The result is kept for each tree. */
-export function metadataIn(tree: Tree): MetadataInZooKeeper {
+export function metadataIn(tree: DataTree): MetadataInZooKeeper {
   const known = byTree.get(tree)
   if (known !== undefined) return known
   const { nodes } = tree
-  const brokers = children(tree, paths.brokerIds).map((id) => [id, nodes[paths.brokerId(Number(id))]?.czxid ?? 0])
-  const topics = children(tree, paths.topics)
+  const brokers = listChildren(tree, paths.brokerIds).map((id) => [id, nodes[paths.brokerId(Number(id))]?.czxid ?? 0])
+  const topics = listChildren(tree, paths.topics)
   const controller = nodes[paths.controller]
   const found: MetadataInZooKeeper = {
     brokers: Object.fromEntries(brokers),
@@ -42,14 +42,14 @@ export function metadataIn(tree: Tree): MetadataInZooKeeper {
 
 const noTopic: StoredTopic = { topicId: 0, assignment: [] }
 
-function topicIn({ nodes }: Tree, topic: TopicName): StoredMetadataOfTopic {
+function topicIn({ nodes }: DataTree, topic: TopicName): StoredMetadataOfTopic {
   const { topicId, assignment } = (nodes[paths.topic(topic)]?.data ?? noTopic) as StoredTopic
   const config = nodes[paths.topicConfig(topic)]?.data as { readonly minInsyncReplicas: number } | undefined
   const isBeingDeleted = nodes[paths.deletion(topic)] !== undefined
   return { topicId, assignment, isBeingDeleted, minInsyncReplicas: config?.minInsyncReplicas ?? 1 }
 }
 
-function partitionsOf({ nodes }: Tree, topic: TopicName): readonly InZooKeeper[] {
+function partitionsOf({ nodes }: DataTree, topic: TopicName): readonly InZooKeeper[] {
   const stored = (nodes[paths.topic(topic)]?.data ?? noTopic) as StoredTopic
   const isBeingDeleted = nodes[paths.deletion(topic)] !== undefined
   return stored.assignment.flatMap((replicas, index): InZooKeeper[] => {

@@ -20,17 +20,17 @@ import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
 import { beforeInput, replicatedTransactions, withTransactions } from "../transactions/replicated/model.ts"
 import { transactionSupport } from "../transactions/replicated/support.ts"
-import type { Transactions } from "../transactions/transactions.ts"
+import type { TransactionSetup } from "../transactions/transactions.ts"
 import {
   breakConnection,
+  buildTree,
   ensembleSchedule,
+  findLastZxid,
   freshClient,
   initialHistory,
   initialPeers,
   initialServers,
-  newestIn,
   serverProcess,
-  treeWith,
   zooKeeperActions,
   zooKeeperChannelKeys,
   zooKeeperChannels,
@@ -57,7 +57,7 @@ const createZkKafka = (config: ClusterConfig, replacedRules: Rules): ZkKafka =>
   createKafka(config.kafka, isrInZooKeeper, { transactions: transactionSupport(config), replacedRules })
 
 /** Null unless the configuration has transactions. */
-export const clusterTransactions = (config: ClusterConfig, rules: Rules = {}): Transactions | null =>
+export const clusterTransactions = (config: ClusterConfig, rules: Rules = {}): TransactionSetup | null =>
   config.transactions === undefined
     ? null
     : replicatedTransactions<ClusterState>(
@@ -120,7 +120,7 @@ const controlLosses = ({ behaviour }: ZkKafka): readonly "controlChannels"[] =>
   behaviour.controlRetry === "never" ? ["controlChannels"] : []
 
 function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: ZkKafka): ClusterState {
-  const tree = treeWith(kafkaNodes(kafka))
+  const tree = buildTree(kafkaNodes(kafka))
   const zkClients = kafka.brokers.map(brokerProcess)
   const running = kafka.initialBrokers.map(brokerProcess)
   return {
@@ -130,7 +130,7 @@ function coldStart({ zookeeper, budgets, sites }: ClusterConfig, kafka: ZkKafka)
     ),
     links: Object.fromEntries(listLinks(zookeeper.servers + zookeeper.observers, kafka).map((link) => [link, true])),
     zkChannels: zooKeeperChannels(zkClients, zookeeper.servers + zookeeper.observers),
-    ...initialPeers(zookeeper, zookeeper.servers, newestIn(tree)),
+    ...initialPeers(zookeeper, zookeeper.servers, findLastZxid(tree)),
     budgets: { ...toBudgets(budgets), ...siteBudgets(sites) },
     ...newColdKafka(kafka),
     ...noReplacedProcesses(toBudgets(budgets)),

@@ -1,8 +1,8 @@
-import type { Planted } from "../zookeeper/index.ts"
+import type { InitialZnode } from "../zookeeper/index.ts"
 import { paths } from "./paths.ts"
 
 /** The ZooKeeper nodes that the first broker of a cluster creates when it starts, parents first. */
-export const topLevelNodes: readonly Planted[] = [
+export const topLevelNodes: readonly InitialZnode[] = [
   "/brokers",
   paths.brokerIds,
   paths.topics,
@@ -15,4 +15,4 @@ export const topLevelNodes: readonly Planted[] = [
 ].map((path) => ({ path, data: null }))
 
 /** The epoch of the controller before the first one is elected. */
-export const firstControllerEpoch: Planted = { path: paths.controllerEpoch, data: 0 }
+export const firstControllerEpoch: InitialZnode = { path: paths.controllerEpoch, data: 0 }

@@ -2,18 +2,18 @@ import type { Action } from "../../engine/model.ts"
 import { electLeader, followerJoins, followerLeaves, leaderStepsDown } from "./atomic/election.ts"
 import { applyCommitted, serveRequest } from "./atomic/requests.ts"
 import { crashActions } from "./crashes.ts"
-import type { Ensemble } from "./ensemble.ts"
+import type { EnsembleSetup } from "./ensemble.ts"
 import { peerActions } from "./peer/actions/index.ts"
 import { sessionActions } from "./serving/session-expiry.ts"
 import type { ZooKeeperState } from "./state.ts"
 
-export type { Ensemble } from "./ensemble.ts"
+export type { EnsembleSetup } from "./ensemble.ts"
 
 /** Everything that can happen in an ensemble. A larger model whose state contains an ensemble can use these actions too. */
-export const zooKeeperActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] =>
+export const zooKeeperActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] =>
   ensemble.behaviour.grain === "atomic" ? atomicActions(ensemble) : peerActions(ensemble)
 
-const atomicActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+const atomicActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   electLeader(ensemble),
   followerJoins(ensemble),
   followerLeaves(ensemble),

@@ -1,7 +1,7 @@
 import { derived } from "../../engine/derived.ts"
 import { fromDraft } from "./data/tree.ts"
 import { holds, isServing, lastLogged, treeOnDisk } from "./servers.ts"
-import type { Server, Tree, ZooKeeperState } from "./state.ts"
+import type { DataTree, ZkServer, ZooKeeperState } from "./state.ts"
 
 /**
  * The tree with everything that some quorum has committed, for properties: it reads the history, which guards cannot. It is the
@@ -9,9 +9,9 @@ import type { Server, Tree, ZooKeeperState } from "./state.ts"
  * all of it, if possible one whose snapshot contains nothing more. If no server holds all of it, it has been lost, and the
  * most advanced log that is left is used.
  */
-export const authoritativeTree: (state: ZooKeeperState) => Tree = derived(findTree)
+export const authoritativeTree: (state: ZooKeeperState) => DataTree = derived(findTree)
 
-function findTree({ servers, history }: ZooKeeperState): Tree {
+function findTree({ servers, history }: ZooKeeperState): DataTree {
   const newest = history.zkCommitted.reduce((last, zxid) => Math.max(last, zxid), history.zkCompacted)
   for (let id = 1; servers[id] !== undefined; id += 1) {
     const server = servers[id]
@@ -26,4 +26,4 @@ function findTree({ servers, history }: ZooKeeperState): Tree {
   })
 }
 
-const moreAdvanced = (a: Server, b: Server): Server => (lastLogged(b) > lastLogged(a) ? b : a)
+const moreAdvanced = (a: ZkServer, b: ZkServer): ZkServer => (lastLogged(b) > lastLogged(a) ? b : a)

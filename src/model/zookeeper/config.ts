@@ -137,7 +137,7 @@ export const zooKeeperConfig = z
     const names = (prefix: string, count: number) =>
       Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`)
     const known = [...names("zk", Math.max(servers, ...newMembers) + zookeeper.observers), ...names("client", clients)]
-    for (const mistake of findSiteErrors(sites, known)) context.addIssue({ code: "custom", ...mistake })
+    for (const issue of findSiteErrors(sites, known)) context.addIssue({ code: "custom", ...issue })
   })
   .readonly()
 

@@ -1,20 +1,20 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../engine/model.ts"
 import { fromDraft } from "./data/tree.ts"
-import { type Ensemble, servingIds } from "./ensemble.ts"
+import { type EnsembleSetup, servingIds } from "./ensemble.ts"
 import { levelOf } from "./levels.ts"
-import { lists } from "./quorums.ts"
+import { listsMember } from "./quorums.ts"
 import { emptyDisk, serverOf } from "./servers.ts"
 import type { ZooKeeperState } from "./state.ts"
 
 type OneServer = { readonly server: number }
 
 /** How servers crash and start again, at every level of detail. */
-export function crashActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
+export function crashActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const isAtomic = ensemble.behaviour.grain === "atomic"
   const eachServer: readonly OneServer[] = servingIds(ensemble).map((server) => ({ server }))
   const canStart = ({ servers }: Pick<ZooKeeperState, "servers">, { server }: OneServer): boolean =>
-    servers[server]?.up === false && lists(servers, server, server)
+    servers[server]?.up === false && listsMember(servers, server, server)
   return [
     action<ZooKeeperState, OneServer>("CrashServer", {
       kind: "fault",
@@ -49,7 +49,7 @@ export function crashActions(ensemble: Ensemble): readonly Action<ZooKeeperState
 }
 
 /** With `flush: afterAck` a server can lose the last transaction that it has acknowledged. */
-const restartWithLostTail = (ensemble: Ensemble, eachServer: readonly OneServer[]): Action<ZooKeeperState> =>
+const restartWithLostTail = (ensemble: EnsembleSetup, eachServer: readonly OneServer[]): Action<ZooKeeperState> =>
   action<ZooKeeperState, OneServer>("RestartServerWithLostTail", {
     kind: "fault",
     spends: "serverTailLosses",

@@ -1,6 +1,6 @@
 import * as z from "zod"
 import { upTo } from "../up-to.ts"
-import type { Seat } from "./state.ts"
+import type { VoterWeight } from "./state.ts"
 
 /** How votes are counted: `group.N` and `weight.N` of `zoo.cfg`. */
 export const groupOptions = {
@@ -20,24 +20,24 @@ export const groupOptions = {
 }
 
 /** The part of a configuration that says how votes are counted. */
-export interface Groups {
+export interface QuorumGroups {
   readonly groups?: readonly (readonly number[])[] | undefined
   readonly weights?: Readonly<Record<string, number>> | undefined
 }
 
-interface Mistake {
+interface ConfigIssue {
   readonly path: (string | number)[]
   readonly message: string
 }
 
 /** Rejects groups and weights that do not fit an ensemble with so many voters. */
-export function checkGroups(groups: Groups, servers: number, context: z.RefinementCtx): void {
-  for (const { path, message } of mistakesIn(groups, servers))
+export function checkGroups(groups: QuorumGroups, servers: number, context: z.RefinementCtx): void {
+  for (const { path, message } of validateGroups(groups, servers))
     context.addIssue({ code: "custom", path: ["zookeeper", ...path], message })
 }
 
 /** The checks of `QuorumHierarchical.parse`. */
-function mistakesIn({ groups, weights = {} }: Groups, servers: number): readonly Mistake[] {
+function validateGroups({ groups, weights = {} }: QuorumGroups, servers: number): readonly ConfigIssue[] {
   const ids = upTo(servers)
   if (groups === undefined)
     return Object.keys(weights).length === 0
@@ -69,7 +69,10 @@ function mistakesIn({ groups, weights = {} }: Groups, servers: number): readonly
 }
 
 /** The group and weight of each voter, by server number; undefined where every voter counts the same. */
-export function seatsOf({ groups, weights = {} }: Groups): Readonly<Record<number, Seat>> | undefined {
+export function readVoterWeights({
+  groups,
+  weights = {},
+}: QuorumGroups): Readonly<Record<number, VoterWeight>> | undefined {
   if (groups === undefined) return undefined
   return Object.fromEntries(
     groups.flatMap((group, at) => group.map((id) => [id, { group: at + 1, weight: weights[id] ?? 1 }])),
@@ -77,7 +80,7 @@ export function seatsOf({ groups, weights = {} }: Groups): Readonly<Record<numbe
 }
 
 /** The voter that leads at the start of a run: the one with the largest number that can be elected. */
-export function firstLeader(groups: Groups, servers: number): number {
+export function firstLeader(groups: QuorumGroups, servers: number): number {
   let leader = servers
   while (leader > 1 && groups.groups !== undefined && groups.weights?.[leader] === 0) leader -= 1
   return leader

@@ -12,9 +12,9 @@
  * - Files in this folder: the state, quorums, leaders, crashes and the model itself, for every level.
  */
 
-export { type Ensemble, zooKeeperActions } from "./actions.ts"
+export { type EnsembleSetup, zooKeeperActions } from "./actions.ts"
 export { authoritativeTree } from "./authoritative-tree.ts"
-export { soundBehaviour, type ZooKeeperBehaviour, zooKeeperBehaviour } from "./behaviour/index.ts"
+export { defaultZooKeeperBehaviour, type ZooKeeperBehaviour, zooKeeperBehaviour } from "./behaviour/index.ts"
 export { canRequest, hasIncoming, receive, request } from "./client/client.ts"
 export {
   breakConnection,
@@ -27,23 +27,23 @@ export {
   startClient,
   stopClient,
 } from "./client/connection.ts"
-export type { Written } from "./client/plain-clients.ts"
+export type { ClientWriteData } from "./client/plain-clients.ts"
 export { type ZooKeeperConfig, zooKeeperConfig } from "./config.ts"
-export type { Operation, Result, Success, Write } from "./data/operations.ts"
+export type { ZkOperation, ZkResult, ZkSuccess, ZkWrite } from "./data/operations.ts"
 export { sharedPath } from "./data/paths.ts"
-export { children, newestIn, type Planted, treeWith } from "./data/tree.ts"
+export { buildTree, findLastZxid, type InitialZnode, listChildren } from "./data/tree.ts"
 export * from "./data/zxid.ts"
-export { ensembleStory } from "./descriptions/index.ts"
+export { createEnsembleTimeline } from "./descriptions/index.ts"
 export { servingIds } from "./ensemble.ts"
 export { checkGroups } from "./groups.ts"
 export * from "./initial.ts"
 export { leaderServer } from "./leaders.ts"
-export type { WatchEvent } from "./messages.ts"
+export type { ZkWatchEvent } from "./messages.ts"
 export { zooKeeper } from "./model.ts"
 export { packetActions, threadActions } from "./peer/actions/names.ts"
 export { initialPeers } from "./peer/initial.ts"
 export type { ReceivedVote, Vote } from "./peer/state.ts"
-export { areEnough, lists } from "./quorums.ts"
+export { includesQuorum, listsMember } from "./quorums.ts"
 export { ensembleSchedule } from "./schedule.ts"
 export { holds, isServing } from "./servers.ts"
 export { newestTreeOf, writeThroughLeader } from "./serving/leader-writes.ts"

@@ -1,11 +1,11 @@
 /** The values of `group.1`, `group.2` and so on: `1:2:3` has the servers 1 to 3. */
-function groupsOf(byNumber: Readonly<Record<string, unknown>>): readonly (readonly number[])[] | undefined {
+function parseGroups(byNumber: Readonly<Record<string, unknown>>): readonly (readonly number[])[] | undefined {
   const groups = Object.values(byNumber).map((members) => String(members).split(":").map(Number))
   return groups.flat().every(Number.isInteger) ? groups : undefined
 }
 
 /** How many servers `server.1`, `server.2` and so on are, where they are voters that are numbered without a gap. */
-function countOf(byNumber: Readonly<Record<string, unknown>>): number | undefined {
+function countServers(byNumber: Readonly<Record<string, unknown>>): number | undefined {
   const servers = Object.entries(byNumber)
   const areVoters = servers.every(
     ([number, address], index) => Number(number) === index + 1 && !/:observer/i.test(String(address)),
@@ -31,13 +31,13 @@ export const zooKeeperSettings = (servers: "servers" | "zookeeper.servers") =>
     {
       name: "server.#",
       is: servers,
-      gather: countOf,
+      gather: countServers,
       says: `write \`${servers}\`, the number of voters, which are 1, 2 and so on, and \`zookeeper.observers\``,
     },
     {
       name: "group.#",
       is: "zookeeper.groups",
-      gather: groupsOf,
+      gather: parseGroups,
       says: "write `groups`, a list of lists of servers: [[1, 2, 3], [4, 5, 6]]",
     },
     {

@@ -5,7 +5,7 @@ import { canRun, run } from "../../../test/drivers/zookeeper.ts"
 import { zooKeeperConfig } from "./config.ts"
 import { isSupported } from "./leaders.ts"
 import { zooKeeper } from "./model.ts"
-import { areEnough } from "./quorums.ts"
+import { includesQuorum } from "./quorums.ts"
 
 const byMajority = { behaviour: { electionQuorum: "majority", writeQuorum: "majority" } } as const
 
@@ -35,8 +35,8 @@ test("a majority of the new list elects a leader while one of the old list still
 test("a majority of the old list is a quorum until the rest can elect a leader", () => {
   const isOld = (id: number) => id === 2 || id === 3
   const one = run(growing, growing.initial, restart(1))
-  expect(areEnough(one.servers, "majority", isOld)).toBe(true)
-  expect(areEnough(run(growing, one, restart(4), restart(5)).servers, "majority", isOld)).toBe(false)
+  expect(includesQuorum(one.servers, "majority", isOld)).toBe(true)
+  expect(includesQuorum(run(growing, one, restart(4), restart(5)).servers, "majority", isOld)).toBe(false)
 })
 
 test("a server joins a leader only if a majority of its own list is with that leader", () => {

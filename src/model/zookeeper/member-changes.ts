@@ -3,11 +3,11 @@ import { hasBudget, toBudgets } from "../budgets.ts"
 import { listMemberChoices, type MemberList } from "../member-lists.ts"
 import { crash, start } from "./atomic/lifecycle.ts"
 import type { ZooKeeperConfig } from "./config.ts"
-import { type Ensemble, serverIds } from "./ensemble.ts"
+import { type EnsembleSetup, serverIds } from "./ensemble.ts"
 import { initialServers } from "./initial.ts"
 import { stoppedServer } from "./new-servers.ts"
 import { emptyDisk, serverOf } from "./servers.ts"
-import type { Server, Tree, ZooKeeperState } from "./state.ts"
+import type { DataTree, ZkServer, ZooKeeperState } from "./state.ts"
 
 type Given = Pick<ZooKeeperConfig, "servers" | "newMembers" | "zookeeper" | "budgets">
 
@@ -16,24 +16,27 @@ export const hasOwnLists = ({ zookeeper, budgets }: Given): boolean =>
   hasBudget({ budgets: toBudgets(budgets) }, "memberChanges") && zookeeper.grain === "atomic" && !zookeeper.groups
 
 /** The number of voters, with those that only `newMembers` names. */
-export const votersIn = (config: Given): number =>
+export const countVoters = (config: Given): number =>
   hasOwnLists(config) ? Math.max(config.servers, ...(config.newMembers ?? [])) : config.servers
 
 /** The servers at rest, each with the same list. Servers that only the new list has are stopped, and their disks are empty. */
-export function serversWithLists(config: Given, tree: Tree): Record<number, Server> {
+export function serversWithLists(config: Given, tree: DataTree): Record<number, ZkServer> {
   const members = serverIds(config.servers)
   const running = initialServers(config.servers, tree, config.zookeeper)
-  const all = Object.entries(initialServers(votersIn(config), tree, config.zookeeper))
+  const all = Object.entries(initialServers(countVoters(config), tree, config.zookeeper))
   return Object.fromEntries(
     all.map(([key, server]) => {
       const isAdded = Number(key) > config.servers
       return [key, { ...(isAdded ? { ...server, ...emptyDisk(), ...stoppedServer() } : running[Number(key)]), members }]
     }),
-  ) as Record<number, Server>
+  ) as Record<number, ZkServer>
 }
 
 /** An operator gives a server another list of members, and restarts it. */
-export const restartWithMembers = (ensemble: Ensemble, rolledOut: MemberList | undefined): Action<ZooKeeperState> =>
+export const restartWithMembers = (
+  ensemble: EnsembleSetup,
+  rolledOut: MemberList | undefined,
+): Action<ZooKeeperState> =>
   action<ZooKeeperState, { readonly server: number; readonly members: MemberList }>("RestartServerWithMembers", {
     kind: "fault",
     spends: "memberChanges",

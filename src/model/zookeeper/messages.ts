@@ -1,10 +1,10 @@
-import type { Operation, Result } from "./data/operations.ts"
+import type { ZkOperation, ZkResult } from "./data/operations.ts"
 import type { Zxid } from "./data/zxid.ts"
-import type { Path, SessionId, WatchName } from "./state.ts"
+import type { SessionId, WatchName, ZnodePath } from "./state.ts"
 
-export interface WatchEvent {
+export interface ZkWatchEvent {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged"
-  readonly path: Path
+  readonly path: ZnodePath
 }
 
 /** A message between a client and a server. */
@@ -18,15 +18,15 @@ export type ZkMessage =
       readonly watches: readonly WatchName[]
     }
   | { readonly kind: "ConnectResponse"; readonly session: SessionId }
-  | { readonly kind: "Request"; readonly operations: readonly Operation[] }
+  | { readonly kind: "Request"; readonly operations: readonly ZkOperation[] }
   | {
       readonly kind: "Response"
-      readonly results: readonly Result[]
+      readonly results: readonly ZkResult[]
       readonly zxid: Zxid
       /** The watches that the operations have set. */
       readonly armed: Readonly<Record<WatchName, Zxid>>
       /** Whether the request closed the session. */
       readonly closed: boolean
     }
-  | { readonly kind: "WatchEvent"; readonly event: WatchEvent }
+  | { readonly kind: "WatchEvent"; readonly event: ZkWatchEvent }
   | { readonly kind: "Expired" }

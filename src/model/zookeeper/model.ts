@@ -6,16 +6,16 @@ import { siteBudgets, withSites } from "../network/sites.ts"
 import { allLinks, type ProcessName, splitLink } from "../network/state.ts"
 import type { Rules } from "../rules.ts"
 import { inFixedOrder } from "../schedule.ts"
-import { type Ensemble, zooKeeperActions } from "./actions.ts"
+import { type EnsembleSetup, zooKeeperActions } from "./actions.ts"
 import { breakConnection, freshClient } from "./client/connection.ts"
 import { plainClientActions } from "./client/plain-clients.ts"
 import { type ZooKeeperConfig, zooKeeperConfig } from "./config.ts"
 import { parentPath, sharedPath } from "./data/paths.ts"
-import { newestIn, treeWith } from "./data/tree.ts"
+import { buildTree, findLastZxid } from "./data/tree.ts"
 import { zxid } from "./data/zxid.ts"
-import { ensembleStory } from "./descriptions/index.ts"
+import { createEnsembleTimeline } from "./descriptions/index.ts"
 import { initialHistory, initialServers, zooKeeperChannels } from "./initial.ts"
-import { hasOwnLists, restartWithMembers, serversWithLists, votersIn } from "./member-changes.ts"
+import { countVoters, hasOwnLists, restartWithMembers, serversWithLists } from "./member-changes.ts"
 import { withNewServers } from "./new-servers.ts"
 import { diskErrorActions } from "./peer/actions/disk-errors.ts"
 import { stalledCommitActions } from "./peer/actions/stalled-commits.ts"
@@ -41,8 +41,8 @@ export function zooKeeper(
   rules: Rules = {},
 ): Model<ZooKeeperState> {
   const clients: readonly ProcessName[] = Array.from({ length: config.clients }, (_, i) => `client${i + 1}`)
-  const ensemble: Ensemble = {
-    servers: votersIn(config),
+  const ensemble: EnsembleSetup = {
+    servers: countVoters(config),
     clients,
     behaviour: config.zookeeper,
     replacedRules: rules,
@@ -54,7 +54,7 @@ export function zooKeeper(
   const names = allProcessLinks(clients, ensemble.servers + observers)
   const links = names.map(splitLink)
   const sessions = config.attachedTo === 0 ? {} : firstSessions(clients)
-  const tree = treeWith(
+  const tree = buildTree(
     [
       { path: sharedPath, data: null },
       { path: parentPath, data: null },
@@ -71,7 +71,7 @@ export function zooKeeper(
       ...(losesVotes ? voteConnections(ensemble) : {}),
     },
     zkChannels: zooKeeperChannels(clients, ensemble.servers + observers),
-    ...initialPeers(config.zookeeper, config.servers, newestIn(tree)),
+    ...initialPeers(config.zookeeper, config.servers, findLastZxid(tree)),
     budgets: { ...budgets, ...siteBudgets(config.sites) },
     history: initialHistory(tree, config.servers, config.zookeeper),
   }
@@ -94,13 +94,13 @@ export function zooKeeper(
   const model: Model<ZooKeeperState> = {
     name: "zookeeper",
     components: zooKeeperComponents,
-    initial: withNewServers(attached(initial, config.attachedTo, sessions), config.servers, config.newServers),
+    initial: withNewServers(attachClients(initial, config.attachedTo, sessions), config.servers, config.newServers),
     actions: inFixedOrder(withSites(actions, config.sites, network), [
       ...ensembleSchedule(config.zookeeper),
       ...plainSchedule,
     ]),
     symmetry: config.sites === undefined ? [clientsAreAlike(clients)] : { none: "sites tell processes apart" },
-    story: ensembleStory({ called: "server", detail: "transactions" }),
+    story: createEnsembleTimeline({ serverLabel: "server", detail: "transactions" }),
   }
   return blameRules(model, rules)
 }
@@ -110,7 +110,7 @@ const firstSessions = (clients: readonly ProcessName[]): Readonly<Record<Session
   Object.fromEntries(clients.map((client, index) => [zxid(0, index + 1), client]))
 
 /** Connects the clients of these sessions to a server. */
-function attached(
+function attachClients(
   state: ZooKeeperState,
   id: number,
   sessions: Readonly<Record<SessionId, ProcessName>>,
@@ -137,12 +137,12 @@ function allProcessLinks(clients: readonly ProcessName[], servers: number) {
 }
 
 /** Replaces process names in a value, also within strings such as `client1>zk2`. */
-function renamed<T>(value: T, image: Image): T {
+function renameProcesses<T>(value: T, image: Image): T {
   if (typeof value === "string") return value.replaceAll(/\w+/g, (word) => image(word)) as T
-  if (Array.isArray(value)) return value.map((part) => renamed(part, image)) as T
+  if (Array.isArray(value)) return value.map((part) => renameProcesses(part, image)) as T
   if (typeof value !== "object" || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [renamed(key, image), renamed(part, image)]),
+    Object.entries(value).map(([key, part]) => [renameProcesses(key, image), renameProcesses(part, image)]),
   ) as T
 }
 
@@ -154,12 +154,12 @@ const clientsAreAlike = (clients: readonly ProcessName[]): Symmetry<ZooKeeperSta
   of: "clients",
   members: clients,
   renaming: {
-    servers: { value: renamed },
-    zkClients: { entry: renamed, value: renamed },
-    links: { entry: renamed },
-    zkChannels: { entry: renamed, value: renamed },
-    peers: { value: renamed },
-    quorumChannels: { value: renamed },
-    history: { whole: renamed },
+    servers: { value: renameProcesses },
+    zkClients: { entry: renameProcesses, value: renameProcesses },
+    links: { entry: renameProcesses },
+    zkChannels: { entry: renameProcesses, value: renameProcesses },
+    peers: { value: renameProcesses },
+    quorumChannels: { value: renameProcesses },
+    history: { whole: renameProcesses },
   },
 })

@@ -2,17 +2,17 @@ import { applyRule } from "../apply-rule.ts"
 import { isHierarchicalQuorum, majority, type QuorumShare, type WeightedVoter } from "../quorum/index.ts"
 import type { Rules } from "../rules.ts"
 import { upTo } from "../up-to.ts"
-import { ensembleSize, type Server } from "./state.ts"
+import { ensembleSize, type ZkServer } from "./state.ts"
 
 /** How many of so many servers make a quorum. `half` is wrong: two halves of an even ensemble need not share a server. */
 export const quorumSize = (kind: QuorumShare, servers: number): number =>
   kind === "majority" ? majority(servers) : Math.ceil(servers / 2)
 
 /** What counting votes needs to know of each server. Without seats every voter counts the same. */
-export type Seated = Readonly<Record<number, Pick<Server, "observer" | "seat" | "members"> | undefined>>
+export type VotersById = Readonly<Record<number, Pick<ZkServer, "observer" | "seat" | "members"> | undefined>>
 
 /** Whether some servers include a quorum of the voters (rules quorum.majority and quorum.hierarchical). */
-export function areEnough(servers: Seated, kind: QuorumShare, isMember: (id: number) => boolean): boolean {
+export function includesQuorum(servers: VotersById, kind: QuorumShare, isMember: (id: number) => boolean): boolean {
   const size = ensembleSize(servers)
   const members: number[] = []
   for (let id = 1; id <= size; id += 1) if (isMember(id)) members.push(id)
@@ -24,9 +24,14 @@ export function areEnough(servers: Seated, kind: QuorumShare, isMember: (id: num
 }
 
 /** The same as one server counts them: by its own list of members, if it has one (rule zookeeper.member-lists). */
-function areEnoughFor(servers: Seated, id: number, kind: QuorumShare, isMember: (id: number) => boolean): boolean {
+function includesQuorumFor(
+  servers: VotersById,
+  id: number,
+  kind: QuorumShare,
+  isMember: (id: number) => boolean,
+): boolean {
   const list = servers[id]?.members
-  if (list === undefined) return areEnough(servers, kind, isMember)
+  if (list === undefined) return includesQuorum(servers, kind, isMember)
   return list.filter(isMember).length >= quorumSize(kind, list.length)
 }
 
@@ -43,19 +48,19 @@ export interface QuorumRules {
 export function hasQuorum(
   { behaviour, replacedRules }: QuorumRules,
   kind: QuorumKind,
-  servers: Seated,
+  servers: VotersById,
   leader: number,
   isMember: (id: number) => boolean,
   countedBy = leader,
 ): boolean {
   const share = behaviour[kind]
   const rule = kind === "electionQuorum" ? replacedRules?.zabElectionQuorum : replacedRules?.zabCommitQuorum
-  if (rule === undefined) return areEnoughFor(servers, countedBy, share, isMember)
+  if (rule === undefined) return includesQuorumFor(servers, countedBy, share, isMember)
   const voters = [...(servers[countedBy]?.members ?? upTo(ensembleSize(servers)))]
   const members = voters.filter(isMember)
   function original(all: readonly number[], some: readonly number[]): boolean {
-    const seated = servers[1]?.seat === undefined ? { [countedBy]: { members: all } } : servers
-    return areEnoughFor(seated, countedBy, share, (id) => some.includes(id))
+    const votersById = servers[1]?.seat === undefined ? { [countedBy]: { members: all } } : servers
+    return includesQuorumFor(votersById, countedBy, share, (id) => some.includes(id))
   }
   if (kind === "writeQuorum")
     return applyRule(replacedRules, "zabCommitQuorum", { leader, voters, acks: members }, (given) =>
@@ -72,7 +77,7 @@ export const replacesZabQuorum = (rules: Rules | undefined): boolean =>
 /** Whether an established leader has enough followers to stay. Where a user's two quorums differ, either one is enough. */
 export function keepsQuorum(
   rules: QuorumRules,
-  servers: Seated,
+  servers: VotersById,
   leader: number,
   isMember: (id: number) => boolean,
   countedBy = leader,
@@ -87,17 +92,18 @@ export function keepsQuorum(
 }
 
 /** Where lists differ, some servers are a quorum if they can elect one of them, and the rest cannot. */
-function outvoteTheRest(servers: Seated, kind: QuorumShare, some: readonly number[]): boolean {
-  const canVoteFor = (voter: number, id: number): boolean => lists(servers, voter, voter) && lists(servers, voter, id)
+function outvoteTheRest(servers: VotersById, kind: QuorumShare, some: readonly number[]): boolean {
+  const canVoteFor = (voter: number, id: number): boolean =>
+    listsMember(servers, voter, voter) && listsMember(servers, voter, id)
   const isQuorum = (ids: readonly number[], share: QuorumShare): boolean =>
-    ids.some((id) => areEnoughFor(servers, id, share, (other) => ids.includes(other) && canVoteFor(other, id)))
+    ids.some((id) => includesQuorumFor(servers, id, share, (other) => ids.includes(other) && canVoteFor(other, id)))
   const rest = upTo(ensembleSize(servers)).filter((id) => !some.includes(id))
   return isQuorum(some, kind) && !isQuorum(rest, "majority")
 }
 
 /** Whether a server has another one in its list of members. A server that does not list itself refuses to start. */
-export const lists = (servers: Seated, id: number, other: number): boolean =>
+export const listsMember = (servers: VotersById, id: number, other: number): boolean =>
   servers[id]?.members?.includes(other) !== false
 
 /** Whether a server can be elected: not with weight 0 (`FastLeaderElection.totalOrderPredicate`). */
-export const mayLead = (servers: Seated, id: number): boolean => servers[id]?.seat?.weight !== 0
+export const mayLead = (servers: VotersById, id: number): boolean => servers[id]?.seat?.weight !== 0

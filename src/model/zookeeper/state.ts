@@ -2,14 +2,14 @@ import type { Draft } from "immer"
 import type { Visible } from "../../engine/model.ts"
 import { memoizeOne, memoizeTwo } from "../memoized.ts"
 import type { Channels, Links, ProcessName } from "../network/state.ts"
-import type { Result } from "./data/operations.ts"
+import type { ZkResult } from "./data/operations.ts"
 import type { Zxid } from "./data/zxid.ts"
-import type { WatchEvent, ZkMessage } from "./messages.ts"
+import type { ZkMessage, ZkWatchEvent } from "./messages.ts"
 import type { Notification, QuorumPacket } from "./peer/messages.ts"
 import type { Peer, QuorumHistory } from "./peer/state.ts"
 
 /** An absolute path, such as `/brokers/ids/1`. */
-export type Path = string
+export type ZnodePath = string
 
 /** The zxid of the transaction that opened the session. */
 export type SessionId = number
@@ -26,60 +26,60 @@ export interface Znode {
 }
 
 /** The data that a server has applied. A tree is replaced and never changed in place, so that servers can share one. */
-export interface Tree {
-  readonly nodes: Readonly<Record<Path, Znode>>
-  readonly sessions: Readonly<Record<SessionId, Session>>
+export interface DataTree {
+  readonly nodes: Readonly<Record<ZnodePath, Znode>>
+  readonly sessions: Readonly<Record<SessionId, ZkSession>>
 }
 
-export interface Session {
+export interface ZkSession {
   readonly client: ProcessName
 }
 
 /** A transaction contains results and not operations, so that applying it twice changes nothing more. */
-export interface Txn {
+export interface ZkTxn {
   readonly zxid: Zxid
-  readonly changes: Readonly<Record<Path, Znode | null>>
-  readonly session: { readonly id: SessionId; readonly opened: Session | null } | null
+  readonly changes: Readonly<Record<ZnodePath, Znode | null>>
+  readonly session: { readonly id: SessionId; readonly opened: ZkSession | null } | null
   /** The changes of each operation in a multi, in order, if they are applied one by one. */
-  readonly parts?: readonly Readonly<Record<Path, Znode | null>>[]
+  readonly parts?: readonly Readonly<Record<ZnodePath, Znode | null>>[]
   /** Only for real clients: the events of each operation, in order. Otherwise events follow from the net change. */
-  readonly events?: readonly WatchEvent[]
+  readonly events?: readonly ZkWatchEvent[]
   /**
    * The request that this transaction answers. Only the leader and the server that forwarded the request know it, and
    * it is never logged.
    */
-  readonly answers?: Answer
+  readonly answers?: ZkRequestResult
 }
 
 /** A client's request, the server that received it, and its result. */
-export interface Answer {
+export interface ZkRequestResult {
   readonly server: number
   readonly client: ProcessName
-  readonly result: Result
+  readonly result: ZkResult
 }
 
 /** What a server remembers of a connected client. */
 export interface ClientConnection {
   readonly session: SessionId
   /** Paths watched by `getData` and `exists`, sorted. */
-  readonly dataWatches: readonly Path[]
+  readonly dataWatches: readonly ZnodePath[]
   /** Paths watched by `getChildren`, sorted. */
-  readonly childWatches: readonly Path[]
+  readonly childWatches: readonly ZnodePath[]
   /** Paths watched by `addWatch`, which only real clients send. These watches stay when they fire. */
-  readonly persistentWatches?: readonly Path[]
+  readonly persistentWatches?: readonly ZnodePath[]
   /** The same for whole subtrees. They get no NodeChildrenChanged. */
-  readonly recursiveWatches?: readonly Path[]
+  readonly recursiveWatches?: readonly ZnodePath[]
 }
 
 /** A voter's group and its weight there (`QuorumHierarchical`). */
-export interface Seat {
+export interface VoterWeight {
   readonly group: number
   readonly weight: number
 }
 
-export interface Server {
+export interface ZkServer {
   /** Only if votes are counted by groups. */
-  readonly seat?: Seat
+  readonly seat?: VoterWeight
   /** The voters in its configuration. Only if servers can have different ones. */
   readonly members?: readonly number[]
   /** Only on observers, which have the numbers after those of the voters. */
@@ -92,22 +92,22 @@ export interface Server {
   readonly acceptedEpoch: number
   /** The epoch of the last leader that it has synchronised with; on disk. */
   readonly currentEpoch: number
-  readonly snapshot: Tree
+  readonly snapshot: DataTree
   readonly snapshotZxid: Zxid
   /** The transactions after the snapshot, oldest first; on disk. */
-  readonly log: readonly Txn[]
-  readonly tree: Tree
+  readonly log: readonly ZkTxn[]
+  readonly tree: DataTree
   /** The last transaction applied to the tree, or (epoch, 0) on a leader that has applied none of its own epoch. */
   readonly lastProcessed: Zxid
   readonly connections: Readonly<Record<ProcessName, ClientConnection>>
 }
 
 /** A client's watch: its kind and its path. */
-export type WatchName = `${WatchKind}:${Path}`
+export type WatchName = `${WatchKind}:${ZnodePath}`
 
 type WatchKind = "data" | "exist" | "child"
 
-export const watchName = memoizeTwo((kind: WatchKind, path: Path): WatchName => `${kind}:${path}`)
+export const watchName = memoizeTwo((kind: WatchKind, path: ZnodePath): WatchName => `${kind}:${path}`)
 
 /**
  * What a client library remembers. It believes in its session until the ensemble says that it has expired. A `closed` one
@@ -144,13 +144,13 @@ export interface ZooKeeperHistory {
 
 export interface WatchFault {
   readonly client: ProcessName
-  readonly path: Path
+  readonly path: ZnodePath
   readonly what: "news before the event" | "an event without a watch"
 }
 
 /** The part of a state that belongs to ZooKeeper. Servers are numbered from 1 without gaps. */
 export interface ZooKeeperState {
-  readonly servers: Readonly<Record<number, Server>>
+  readonly servers: Readonly<Record<number, ZkServer>>
   readonly zkClients: Readonly<Record<ProcessName, ZkClient>>
   readonly links: Links
   readonly zkChannels: Channels<ZkMessage>

@@ -1,4 +1,4 @@
-import { timeoutError } from "../../model/transactions/coordinator/init-producer-id.ts"
+import { validateTransactionTimeout } from "../../model/transactions/coordinator/init-producer-id.ts"
 import { code, serves } from "../api.ts"
 import { transactionTimer } from "../timers.ts"
 import { askTransaction, identityFields, senderOf } from "../transactions.ts"
@@ -9,7 +9,7 @@ export const serveInitProducerId = serves("InitProducerId", [0, 5], async (reque
   if ((producerId === -1n) !== (producerEpoch === -1) || transactionalId === "")
     return { errorCode: code("INVALID_REQUEST") }
   if (transactionalId === null) return identityFields(server.driver.transactions.newIdentity())
-  const refusal = timeoutError(transactionTimeoutMs, server.number("transaction.max.timeout.ms"))
+  const refusal = validateTransactionTimeout(transactionTimeoutMs, server.number("transaction.max.timeout.ms"))
   if (refusal !== null) return { errorCode: code(refusal) }
   const sender = senderOf({ ...request, transactionalId })
   const { error, identity } = await askTransaction(at, {

@@ -1,6 +1,6 @@
 import type { PartitionName } from "../../model/broker/ids.ts"
 import { findRequestError } from "../../model/broker/replica/serve-follower.ts"
-import type { Written } from "../../model/transactions/entries.ts"
+import type { TxnLogRecord } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
 import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
 import {
@@ -165,7 +165,7 @@ const appendPlain: Append = async ({ server, broker }, { acks }, partition, { pr
 const appendInTransaction: Append = async (at, { transactionalId }, partition, { producer, count }, value) => {
   const isInvalid = typeof value !== "number"
   const producerId = Number(producer.id)
-  const record = (delta: number): Written => ({
+  const record = (delta: number): TxnLogRecord => ({
     kind: "record",
     value: isInvalid ? 0 : value,
     transaction: 0,

@@ -1,6 +1,6 @@
 import type { PendingCommit } from "../../model/groups/coordinator/records.ts"
 import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
-import { offsetsLog, type Written } from "../../model/transactions/entries.ts"
+import { offsetsLog, type TxnLogRecord } from "../../model/transactions/entries.ts"
 import { serves } from "../api.ts"
 import { commitWith } from "../commits.ts"
 import { askGroup, groupAtBroker, groupWriteMs, hasOldCoordinator } from "../groups.ts"
@@ -17,7 +17,7 @@ export const serveTxnOffsetCommit = serves("TxnOffsetCommit", [0, 6], (request, 
     if (hasOldCoordinator(at)) createGroup()
     const { identity, ...sender } = senderOf(request)
     const commit = { ...given, isTransactional: true } as const
-    const written: Written & PendingCommit<ServedOffsetCommit> = {
+    const written: TxnLogRecord & PendingCommit<ServedOffsetCommit> = {
       kind: "offset",
       ...identity,
       ...unnumbered,

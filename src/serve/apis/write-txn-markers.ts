@@ -1,4 +1,4 @@
-import type { Marker } from "../../model/transactions/entries.ts"
+import type { TxnMarker } from "../../model/transactions/entries.ts"
 import { type AnyError, type Arrived, code, findPartition, type RequestOf, serves } from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { modelId } from "../server.ts"
@@ -28,7 +28,7 @@ const markerOf = ({
   coordinatorEpoch,
   transactionResult,
   transactionVersion,
-}: Asked): Marker => ({
+}: Asked): TxnMarker => ({
   kind: "marker",
   producerId: Number(producerId),
   producerEpoch,
@@ -37,7 +37,7 @@ const markerOf = ({
   protocol: transactionVersion >= 2 ? "KIP-890" : "KIP-98",
 })
 
-async function write(at: Arrived, marker: Marker, name: string, index: number): Promise<AnyError | null> {
+async function write(at: Arrived, marker: TxnMarker, name: string, index: number): Promise<AnyError | null> {
   const { server, broker } = at
   const found = findPartition(at, { name }, index)
   if (typeof found === "string" || found.replica === null) return "UNKNOWN_TOPIC_OR_PARTITION"

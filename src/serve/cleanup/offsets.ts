@@ -1,5 +1,5 @@
 import { mayExpire } from "../../model/groups/coordinator/deletion.ts"
-import type { Group } from "../../model/groups/coordinator/group.ts"
+import type { GroupMetadata } from "../../model/groups/coordinator/group.ts"
 import { storedIn } from "../../model/transactions/group/offset-store.ts"
 import { consumerCodec } from "../consumer-codec.ts"
 import type { Server } from "../server.ts"
@@ -8,7 +8,7 @@ import type { Server } from "../server.ts"
 const emptySince = new WeakMap<Server, ReadonlyMap<string, number>>()
 
 /** The offsets of such a group count from when its last member left, and all others from their commit (KIP-211). */
-const emptyGeneration = (id: string, group: Group): string | null =>
+const emptyGeneration = (id: string, group: GroupMetadata): string | null =>
   group.type === "classic" && group.state === "Empty" && group.protocolType ? `${group.generation} ${id}` : null
 
 /** Deletes old offsets, and then the empty groups that have none (GroupCoordinatorShard.cleanupGroupMetadata). */

@@ -1,6 +1,6 @@
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
-import { channelTo, removeVisitor, type Visitor } from "../../model/zookeeper/served/state.ts"
+import { channelTo, removeServedClient, type ServedZkClient } from "../../model/zookeeper/served/state.ts"
 import { Frames, framed } from "../../wire/message-socket.ts"
 import { hex } from "../../wire/zookeeper/answers.ts"
 import { newTicket } from "../../wire/zookeeper/connection.ts"
@@ -32,7 +32,7 @@ interface Request extends Pick<ZooKeeperRequest, "api" | "path"> {
 let opened = 0
 
 /** One connection of a client to a server. */
-export class Connection implements Visitor, Reader {
+export class Connection implements ServedZkClient, Reader {
   readonly name = `client${++opened}`
   readonly keeper: Keeper
   readonly listener: string
@@ -80,7 +80,7 @@ export class Connection implements Visitor, Reader {
   }
 
   close(): void {
-    removeVisitor(this.keeper.driver.state, this)
+    removeServedClient(this.keeper.driver.state, this)
     this.#link.close()
   }
 

@@ -1,8 +1,8 @@
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
-import type { OpenWrite } from "../../model/zookeeper/served/writes.ts"
+import type { ServedZkWrite } from "../../model/zookeeper/served/writes.ts"
 import { read } from "../../model/zookeeper/serving/reads.ts"
 import { rearm } from "../../model/zookeeper/serving/watches.ts"
-import type { ClientConnection, Path, Tree, WatchName, Znode } from "../../model/zookeeper/state.ts"
+import type { ClientConnection, DataTree, WatchName, Znode, ZnodePath } from "../../model/zookeeper/state.ts"
 import { Garbled } from "../../wire/garbled.ts"
 import type { Call } from "../../wire/zookeeper/server-requests.ts"
 import type { Response } from "../../wire/zookeeper/server-responses.ts"
@@ -70,12 +70,12 @@ export const respondTo = (call: Call, caller: Caller): Response => handlers[call
 const moved = ({ from, known }: Caller): Response | undefined =>
   from.keeper.sessions.leases.get(known.session)?.owner === from ? undefined : { error: "SessionMoved" }
 
-function writeOne(write: OpenWrite, caller: Caller): Response {
+function writeOne(write: ServedZkWrite, caller: Caller): Response {
   const { parts, error } = writeAll([write], caller)
   return parts?.[0] ?? { error }
 }
 
-function writeAll(writes: readonly OpenWrite[], caller: Caller): Response {
+function writeAll(writes: readonly ServedZkWrite[], caller: Caller): Response {
   const refusal = moved(caller)
   if (refusal) return refusal
   const { identity, keeper } = caller.from
@@ -150,7 +150,7 @@ function javaHash(text: string): number {
 }
 
 /** ZooKeeper lists children in the order of a Java `HashSet`. A sorted list would hide the bug of a lock that forgets to sort. */
-function inHashOrder(names: readonly string[], parent: Path, { nodes }: Tree): readonly string[] {
+function inHashOrder(names: readonly string[], parent: ZnodePath, { nodes }: DataTree): readonly string[] {
   const buckets = Math.max(8, 2 ** Math.ceil(Math.log2(names.length / 0.75)))
   const created = (name: string): number => nodes[`${parent === "/" ? "" : parent}/${name}`]?.czxid ?? 0
   return names

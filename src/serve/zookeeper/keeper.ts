@@ -1,5 +1,5 @@
 import { EnsembleDriver, newDeleteWrite } from "../../driver/served/ensemble.ts"
-import { emptiedContainers } from "../../model/zookeeper/served/nodes.ts"
+import { listEmptiedContainers } from "../../model/zookeeper/served/nodes.ts"
 import { ActiveFaults } from "../faults/active.ts"
 import { Watchers } from "../faults/watchers.ts"
 import { Host } from "../host.ts"
@@ -34,7 +34,7 @@ export class Keeper extends Host {
     this.packets = new Map(driver.ids.map((id) => [id, { received: 0, sent: 0 }]))
     this.#onLeader(settings.tickTime, (time) => this.sessions.expireBefore(time))
     this.#onLeader(settings["znode.container.checkIntervalMs"], () => {
-      for (const path of emptiedContainers(driver.tree)) driver.write(null, [newDeleteWrite(path)], Date.now())
+      for (const path of listEmptiedContainers(driver.tree)) driver.write(null, [newDeleteWrite(path)], Date.now())
     })
   }
 

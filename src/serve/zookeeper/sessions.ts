@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto"
 import type { EnsembleDriver } from "../../driver/served/ensemble.ts"
-import type { Visitor } from "../../model/zookeeper/served/state.ts"
+import type { ServedZkClient } from "../../model/zookeeper/served/state.ts"
 import { isServing } from "../../model/zookeeper/servers.ts"
 import type { SessionId } from "../../model/zookeeper/state.ts"
 import { Garbled } from "../../wire/garbled.ts"
@@ -63,7 +63,7 @@ export class Sessions {
     if (lease) lease.lastHeard = performance.now()
   }
 
-  end(id: SessionId, requester?: Visitor): void {
+  end(id: SessionId, requester?: ServedZkClient): void {
     this.leases.delete(id)
     this.#driver.endSession(id, requester)
   }

@@ -1,5 +1,5 @@
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
-import type { Server } from "../../model/zookeeper/state.ts"
+import type { ZkServer } from "../../model/zookeeper/state.ts"
 import { groupedBy } from "../../support/collections.ts"
 import type { Keeper } from "./keeper.ts"
 import type { EnsembleStatus, SessionStatus, StoredNode } from "./types.ts"
@@ -7,7 +7,7 @@ import { inHex } from "./zxids.ts"
 
 const roles = { leading: "leader", following: "follower", looking: "looking" } as const
 
-export const roleOf = ({ up, role }: Server): EnsembleStatus["servers"][number] => (up ? roles[role] : "down")
+export const roleOf = ({ up, role }: ZkServer): EnsembleStatus["servers"][number] => (up ? roles[role] : "down")
 
 export function ensembleStatus({ driver, sessions, active }: Keeper): Omit<EnsembleStatus, "triggers"> {
   const { nodes } = driver.tree

@@ -2,18 +2,25 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
-import type { Groups } from "../coordinator/records.ts"
+import type { GroupsById } from "../coordinator/records.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
 import { completeOperation } from "../coordinator/runtime.ts"
 import { noteLateRequest, noteLoad } from "../faults.ts"
 import { noteArrival } from "../history.ts"
-import { type Connection, type GroupCall, type Grouped, type GroupView, type GroupWorld, groupAt } from "../state.ts"
-import { execute, isServing, shardAt } from "./runtime.ts"
+import {
+  type CoordinatorConnection,
+  type GroupCall,
+  type GroupModelState,
+  type GroupSetup,
+  type GroupView,
+  groupAt,
+} from "../state.ts"
+import { createShard, execute, isServing } from "./runtime.ts"
 
-interface At {
+interface BrokerChoice {
   readonly broker: BrokerId
 }
-interface Arrival extends At {
+interface Arrival extends BrokerChoice {
   readonly consumer: string
 }
 
@@ -21,28 +28,28 @@ export const nextCall = (state: GroupView, consumer: string): GroupCall | undefi
   state.connections[consumer]?.calls.find(({ response }) => typeof response === "string")
 
 /** How requests reach a coordinator, and what it does on its own. */
-export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grouped>[] {
-  const { log, names } = world
+export function groupCoordinatorActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
+  const { log, names } = setup
   const brokers = log.brokers.map((broker) => ({ broker }))
   const choices = names.flatMap((consumer) => brokers.map((at) => ({ consumer, ...at })))
   const arrives = (state: GroupView, { consumer, broker }: Arrival): boolean =>
     nextCall(state, consumer)?.response === "sent" &&
     (state.connections[consumer]?.broker ?? broker) === broker &&
-    isServing(world, state, broker)
+    isServing(setup, state, broker)
 
-  function handle(draft: Draft<Grouped>, { consumer, broker }: Arrival, mayAssign: boolean): void {
-    const connection = draft.connections[consumer] as Draft<Connection>
+  function handle(draft: Draft<GroupModelState>, { consumer, broker }: Arrival, mayAssign: boolean): void {
+    const connection = draft.connections[consumer] as Draft<CoordinatorConnection>
     const calls = current(connection.calls)
     const call = calls.find(({ response }) => response === "sent") as Draft<GroupCall>
     connection.calls = calls.map((one) => (one === call ? { ...one, response: "held" } : one))
     connection.broker = broker
-    if (dropsOvertaken(world, connection.late)) connection.late = null
+    if (dropsOvertaken(setup, connection.late)) connection.late = null
     noteArrival(draft, consumer, call.request)
-    execute(world, draft, broker, call.request, consumer, { mayAssign })
+    execute(setup, draft, broker, call.request, consumer, { mayAssign })
   }
 
   return [
-    action<Grouped, Arrival>("HandleGroupRequest", {
+    action<GroupModelState, Arrival>("HandleGroupRequest", {
       kind: "protocol",
       cites: [
         "groups.join",
@@ -77,7 +84,7 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
       guard: arrives,
       effect: (draft, arrival) => handle(draft, arrival, true),
     }),
-    action<Grouped, Arrival>("HandleWithOldTarget", {
+    action<GroupModelState, Arrival>("HandleWithOldTarget", {
       kind: "workload",
       spends: "delayedAssignments",
       cites: ["groups.target"],
@@ -92,22 +99,22 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
       },
       effect: (draft, arrival) => handle(draft, arrival, false),
     }),
-    action<Grouped, Arrival>("HandleLateGroupRequest", {
+    action<GroupModelState, Arrival>("HandleLateGroupRequest", {
       kind: "protocol",
       cites: ["groups.late-join", "groups.late-heartbeat"],
       choices,
       guard: (state, { consumer, broker }) =>
-        state.connections[consumer]?.late != null && isServing(world, state, broker),
+        state.connections[consumer]?.late != null && isServing(setup, state, broker),
       effect(draft, { consumer, broker }) {
-        const connection = draft.connections[consumer] as Draft<Connection>
+        const connection = draft.connections[consumer] as Draft<CoordinatorConnection>
         const request = current(connection.late) as GroupRequest
         connection.late = null
         const before = current(groupAt(draft, broker))
-        execute(world, draft, broker, request, consumer, { ticket: "" })
+        execute(setup, draft, broker, request, consumer, { connectionId: "" })
         noteLateRequest(draft, consumer, before, current(groupAt(draft, broker)))
       },
     }),
-    action<Grouped, At>("AnswerAfterReplication", {
+    action<GroupModelState, BrokerChoice>("AnswerAfterReplication", {
       kind: "protocol",
       cites: ["groups.commit-answer"],
       choices: brokers,
@@ -118,24 +125,24 @@ export function groupCoordinatorActions(world: GroupWorld): readonly Action<Grou
       effect(draft, { broker }) {
         const first = current(draft.groupCoordinators[broker]?.waiting[0])
         if (first?.records.some((record) => "group" in record)) log.noteCommittedUpTo?.(draft, broker, first.end)
-        completeOperation(shardAt(world, draft, broker))
+        completeOperation(createShard(setup, draft, broker))
       },
     }),
-    action<Grouped, At>("LoadGroups", {
+    action<GroupModelState, BrokerChoice>("LoadGroups", {
       kind: "protocol",
       cites: ["groups.load", "groups.stored-assignors", "groups.unwritten-successor"],
       choices: brokers,
       guard: (state, { broker }) => state.groupCoordinators[broker] === null && log.leaderEpoch(state, broker) !== null,
       effect(draft, { broker }) {
-        const groups = log.load(draft, broker) as Draft<Groups>
+        const groups = log.load(draft, broker) as Draft<GroupsById>
         draft.groupCoordinators[broker] = { leaderEpoch: log.leaderEpoch(draft, broker) ?? 0, groups, waiting: [] }
-        noteLoad(world, draft, groupAt(draft, broker).group)
+        noteLoad(setup, draft, groupAt(draft, broker).group)
       },
     }),
   ]
 }
 
 /** The fixes of KAFKA-20985 and `late-heartbeat`: the coordinator drops a request that a later one has overtaken. */
-const dropsOvertaken = ({ config: { group } }: GroupWorld, late: GroupRequest | null): boolean =>
+const dropsOvertaken = ({ config: { group } }: GroupSetup, late: GroupRequest | null): boolean =>
   (late?.kind === "JoinGroup" && group.lateJoin === "dropped") ||
   (late?.kind === "ConsumerGroupHeartbeat" && group.lateHeartbeat === "dropped")

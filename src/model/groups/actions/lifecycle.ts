@@ -1,63 +1,70 @@
 import type { Action } from "../../../engine/model.ts"
 import { noteNewProcess } from "../causes.ts"
-import { doFirst, endAbruptly, lastCommit, type Process, revoke, type Seen } from "../consumer/process.ts"
+import {
+  type ConsumerProcess,
+  type ConsumerView,
+  endAbruptly,
+  lastCommit,
+  prependTasks,
+  revoke,
+} from "../consumer/process.ts"
 import { consumerAction } from "../consumer/thread.ts"
-import { type Grouped, type GroupWorld, idleConsumer, union, without } from "../state.ts"
+import { type GroupModelState, type GroupSetup, idleConsumer, union, without } from "../state.ts"
 
-export function startConsumer({ config }: GroupWorld, it: Process): void {
+export function startConsumer({ config }: GroupSetup, it: ConsumerProcess): void {
   const { topics = Object.keys(config.kafka.topics) } = it.settings
   noteNewProcess(it)
   Object.assign(it.own, idleConsumer("running"), { topics: [...new Set(topics)].sort() })
 }
 
 /** How consumers start, stop, pause and change their subscriptions. */
-export function lifecycleActions(world: GroupWorld): readonly Action<Grouped>[] {
-  const { config, names } = world
+export function lifecycleActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
+  const { config, names } = setup
   const cites = ["groups.lifecycle"]
   /** An operator starts a successor only when the process with its instance id seems to be gone. */
-  const isVacant = ({ name, settings: { instanceId }, state }: Seen): boolean =>
+  const isVacant = ({ name, settings: { instanceId }, state }: ConsumerView): boolean =>
     names
       .filter((one) => one === name || (instanceId !== undefined && config.consumers[one]?.instanceId === instanceId))
       .every((one) => state.consumers[one]?.status !== "running" && state.connections[one]?.calls.length === 0)
   const topics = Object.keys(config.kafka.topics).sort()
   return [
-    consumerAction(world, "StartConsumer", {
+    consumerAction(setup, "StartConsumer", {
       kind: "workload",
       spends: "consumerStarts",
       cites,
       statuses: ["new", "closed", "crashed", "failed"],
       guard: isVacant,
-      effect: (it) => startConsumer(world, it),
+      effect: (it) => startConsumer(setup, it),
     }),
-    consumerAction(world, "CloseConsumer", {
+    consumerAction(setup, "CloseConsumer", {
       kind: "workload",
       spends: "consumerCloses",
       cites: [...cites, "groups.fenced-leave"],
       guard: ({ own }) => own.tasks.length === 0,
-      effect: (it) => doFirst(it, ...lastCommit(it), ...revoke(it, it.own.owned), { does: "leave" }),
+      effect: (it) => prependTasks(it, ...lastCommit(it), ...revoke(it, it.own.owned), { does: "leave" }),
     }),
-    consumerAction(world, "CrashConsumer", {
+    consumerAction(setup, "CrashConsumer", {
       kind: "fault",
       spends: "consumerCrashes",
       cites,
       guard: () => true,
       effect: (it) => endAbruptly(it, "crashed"),
     }),
-    consumerAction(world, "PauseConsumer", {
+    consumerAction(setup, "PauseConsumer", {
       kind: "fault",
       spends: "consumerPauses",
       cites,
       guard: () => true,
       effect: ({ own }) => Object.assign(own, { status: "paused" }),
     }),
-    consumerAction(world, "ResumeConsumer", {
+    consumerAction(setup, "ResumeConsumer", {
       kind: "healing",
       cites,
       statuses: ["paused"],
       guard: () => true,
       effect: ({ own }) => Object.assign(own, { status: "running" }),
     }),
-    consumerAction(world, "ChangeSubscription", {
+    consumerAction(setup, "ChangeSubscription", {
       kind: "workload",
       spends: "subscriptionChanges",
       cites: ["groups.rejoin"],

@@ -1,37 +1,45 @@
 import type { Action } from "../../../engine/model.ts"
-import { awaits, type Process, type Seen, send } from "../consumer/process.ts"
+import { awaits, type ConsumerProcess, type ConsumerView, send } from "../consumer/process.ts"
 import { consumerAction, disconnect, endTask, isCallback, protocolOf, receive } from "../consumer/thread.ts"
-import type { ConsumerGroupHeartbeat, GroupAnswer, GroupRequest, Heartbeat } from "../coordinator/requests.ts"
-import { type Grouped, type GroupWorld, groupAt } from "../state.ts"
-import { decisionAt, isServing } from "./runtime.ts"
+import type {
+  AddressedGroupResponse,
+  ClassicHeartbeat,
+  ConsumerGroupHeartbeat,
+  GroupRequest,
+} from "../coordinator/requests.ts"
+import { type GroupModelState, type GroupSetup, groupAt } from "../state.ts"
+import { isServing, previewDecisionAt } from "./runtime.ts"
 
-const nextHeartbeat = (it: Seen): Heartbeat | ConsumerGroupHeartbeat | null =>
+const nextHeartbeat = (it: ConsumerView): ClassicHeartbeat | ConsumerGroupHeartbeat | null =>
   awaits(it, "Heartbeat", "ConsumerGroupHeartbeat") ? null : protocolOf(it).heartbeat(it)
 
 /** A heartbeat that changes nothing on either side is no step. Otherwise no run would come to rest. */
-function hasNews(world: GroupWorld, it: Seen): boolean {
+function heartbeatHasEffect(setup: GroupSetup, it: ConsumerView): boolean {
   const { state, own, connection } = it
   const request = nextHeartbeat(it)
   if (request === null || (request.kind === "Heartbeat" && own.phase === "joining")) return false
   if (request.kind === "ConsumerGroupHeartbeat" && (request.owned ?? request.topics) !== null) return true
-  return (connection.broker === null ? world.log.brokers : [connection.broker]).some((broker) => {
-    if (!isServing(world, state, broker)) return false
-    const { records, answers, deferred } = decisionAt(world, state, broker, request)
-    const { error, generation = own.epoch } = (answers[0] ?? deferred[0]) as GroupAnswer
+  return (connection.broker === null ? setup.log.brokers : [connection.broker]).some((broker) => {
+    if (!isServing(setup, state, broker)) return false
+    const { records, responses, deferred } = previewDecisionAt(setup, state, broker, request)
+    const { error, generation = own.epoch } = (responses[0] ?? deferred[0]) as AddressedGroupResponse
     return error === "REBALANCE_IN_PROGRESS"
       ? !own.rejoinNeeded
       : error !== "NONE" || records.length > 0 || generation !== own.epoch
   })
 }
 
-function sendHeartbeat(it: Process): void {
+function sendHeartbeat(it: ConsumerProcess): void {
   const request = nextHeartbeat(it) as GroupRequest
   send(it, request)
   if (request.kind === "ConsumerGroupHeartbeat") Object.assign(it.own, { owes: "nothing", sentTopics: it.own.topics })
 }
 
 /** A classic group holds one JoinGroup and one SyncGroup per member. A late one replaces the retry, which then gets no response. */
-function isDisplaced({ config }: GroupWorld, { name, state, connection: { calls, broker, number } }: Seen): boolean {
+function isDisplaced(
+  { config }: GroupSetup,
+  { name, state, connection: { calls, broker, number } }: ConsumerView,
+): boolean {
   const [call] = calls
   if (call?.response !== "held" || broker === null || !["JoinGroup", "SyncGroup"].includes(call.request.kind))
     return false
@@ -39,13 +47,13 @@ function isDisplaced({ config }: GroupWorld, { name, state, connection: { calls,
   const { group } = groupAt(state, broker)
   const held = group?.type === "classic" ? group.members.flatMap((one) => [one.awaitingJoin, one.awaitingSync]) : []
   const deferred = state.groupCoordinators[broker]?.waiting.flatMap((one) => one.deferred) ?? []
-  const ticket = `${name}.${number}`
-  return !held.includes(ticket) && !deferred.some((one) => "to" in one && one.to === ticket)
+  const connectionId = `${name}.${number}`
+  return !held.includes(connectionId) && !deferred.some((one) => "to" in one && one.to === connectionId)
 }
 
 /** How consumers take part in the protocol. */
-export const membershipActions = (world: GroupWorld): readonly Action<Grouped>[] => [
-  consumerAction(world, "Rebalance", {
+export const membershipActions = (setup: GroupSetup): readonly Action<GroupModelState>[] => [
+  consumerAction(setup, "Rebalance", {
     kind: "protocol",
     cites: [
       "groups.rejoin",
@@ -57,26 +65,26 @@ export const membershipActions = (world: GroupWorld): readonly Action<Grouped>[]
     guard: (it) => protocolOf(it).mustRebalance(it),
     effect: (it) => protocolOf(it).rebalance(it),
   }),
-  consumerAction(world, "EndCallback", {
+  consumerAction(setup, "EndCallback", {
     kind: "protocol",
     cites: ["groups.callbacks"],
     guard: ({ own }) => isCallback(own.tasks[0]),
     effect: endTask,
   }),
-  consumerAction(world, "SendGroupHeartbeat", {
+  consumerAction(setup, "SendGroupHeartbeat", {
     kind: "protocol",
     cites: ["groups.reported-partitions"],
-    guard: (it) => hasNews(world, it),
+    guard: (it) => heartbeatHasEffect(setup, it),
     effect: sendHeartbeat,
   }),
-  consumerAction(world, "SendEarlyHeartbeat", {
+  consumerAction(setup, "SendEarlyHeartbeat", {
     kind: "workload",
     spends: "earlyHeartbeats",
     cites: ["groups.timeouts"],
-    guard: (it) => nextHeartbeat(it) !== null && !hasNews(world, it),
+    guard: (it) => nextHeartbeat(it) !== null && !heartbeatHasEffect(setup, it),
     effect: sendHeartbeat,
   }),
-  consumerAction(world, "ReceiveGroupAnswer", {
+  consumerAction(setup, "ReceiveGroupAnswer", {
     kind: "protocol",
     cites: [
       "groups.rejoin-ends",
@@ -90,21 +98,21 @@ export const membershipActions = (world: GroupWorld): readonly Action<Grouped>[]
     guard: ({ connection }) => typeof connection.calls[0]?.response === "object",
     effect: receive,
   }),
-  consumerAction(world, "TimeOutGroupRequest", {
+  consumerAction(setup, "TimeOutGroupRequest", {
     kind: "healing",
     cites: ["groups.request-timeout"],
     statuses: ["running", "closed"],
-    guard: (it) => isDisplaced(world, it),
+    guard: (it) => isDisplaced(setup, it),
     effect: disconnect,
   }),
-  consumerAction(world, "DisconnectConsumer", {
+  consumerAction(setup, "DisconnectConsumer", {
     kind: "fault",
     spends: "disconnects",
     cites: ["groups.connection"],
     guard: ({ connection }) => connection.calls.length > 0,
     effect: disconnect,
   }),
-  consumerAction(world, "AbandonGroupRequest", {
+  consumerAction(setup, "AbandonGroupRequest", {
     kind: "fault",
     spends: "lateRequests",
     cites: ["groups.connection"],

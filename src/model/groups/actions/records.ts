@@ -1,24 +1,24 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { partitionName, topicOf } from "../../broker/names.ts"
-import { holdersIn } from "../codec.ts"
-import { isCooperative, partitionsOfTopics } from "../config.ts"
-import { mayCommit, offsetFetchOf, sendCommit, withoutPosition } from "../consumer/positions.ts"
-import { awaits, doFirst, type Process, type Seen, send } from "../consumer/process.ts"
+import { listHolders } from "../codec.ts"
+import { isCooperative, listPartitions } from "../config.ts"
+import { buildOffsetFetch, mayCommit, sendCommit, withoutPosition } from "../consumer/positions.ts"
+import { awaits, type ConsumerProcess, type ConsumerView, prependTasks, send } from "../consumer/process.ts"
 import { consumerAction, endTask, isCallback, protocolOf } from "../consumer/thread.ts"
 import { partitionsIn } from "../coordinator/group.ts"
 import { beginExemption } from "../faults.ts"
-import { note, noteEvicted, recordName } from "../history.ts"
-import { type Grouped, type GroupWorld, latestGroup, type Task, union } from "../state.ts"
+import { noteEvicted, noteIncident, recordName } from "../history.ts"
+import { type ConsumerTask, type GroupModelState, type GroupSetup, latestGroup, union } from "../state.ts"
 
 /** A poll first does what the group needs. An eager member gets no records while it joins. */
-const isPolling = (it: Seen): boolean =>
+const isPolling = (it: ConsumerView): boolean =>
   it.own.tasks.length === 0 &&
   !protocolOf(it).mustRebalance(it) &&
   (isCooperative(it.settings) || !awaits(it, "JoinGroup", "SyncGroup"))
 
 /** The background thread leaves the group, and the handler continues. kafkajs has none, so it only falls silent. */
-function exceedPollInterval(it: Process): void {
+function exceedPollInterval(it: ConsumerProcess): void {
   it.own.isOverdue = true
   if (it.settings.client === "kafkajs") return
   beginExemption(it.draft, "displaced", it.name)
@@ -27,15 +27,15 @@ function exceedPollInterval(it: Process): void {
 }
 
 /** How records arrive, and how consumers read, process and commit them. */
-export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
-  const { kafka, budgets } = world.config
+export function recordActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
+  const { kafka, budgets } = setup.config
   const topics = Object.keys(kafka.topics).sort()
-  const partitions = partitionsOfTopics(world.config, budgets.partitionsAdded).map((partition) => ({ partition }))
-  const isListed = ({ own, state }: Seen): boolean =>
-    holdersIn(latestGroup(world, state)?.group).some(({ memberId }) => memberId === own.memberId)
-  const isProcessing = ({ own }: Seen): boolean => own.tasks[0]?.does === "process"
+  const partitions = listPartitions(setup.config, budgets.partitionsAdded).map((partition) => ({ partition }))
+  const isListed = ({ own, state }: ConsumerView): boolean =>
+    listHolders(latestGroup(setup, state)?.group).some(({ memberId }) => memberId === own.memberId)
+  const isProcessing = ({ own }: ConsumerView): boolean => own.tasks[0]?.does === "process"
   return [
-    action<Grouped, { readonly partition: PartitionName }>("AppendRecord", {
+    action<GroupModelState, { readonly partition: PartitionName }>("AppendRecord", {
       kind: "workload",
       spends: "records",
       cites: ["groups.poll"],
@@ -45,7 +45,7 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
         ends[partition] = (ends[partition] ?? 0) + 1
       },
     }),
-    action<Grouped, { readonly topic: TopicName }>("AddPartition", {
+    action<GroupModelState, { readonly topic: TopicName }>("AddPartition", {
       kind: "workload",
       spends: "partitionsAdded",
       cites: ["groups.rejoin"],
@@ -55,15 +55,15 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
         ends[partitionName(topic, partitionsIn(ends).filter((one) => topicOf(one) === topic).length)] = 0
       },
     }),
-    consumerAction(world, "FetchCommittedOffsets", {
+    consumerAction(setup, "FetchCommittedOffsets", {
       kind: "protocol",
       cites: ["groups.failed-offset-fetch"],
       // Without records, positions would only add states.
       choices: budgets.records > 0 ? [{}] : [],
       guard: (it) => withoutPosition(it.own).length > 0 && !awaits(it, "OffsetFetch") && isPolling(it),
-      effect: (it) => send(it, offsetFetchOf(world, it)),
+      effect: (it) => send(it, buildOffsetFetch(setup, it)),
     }),
-    consumerAction(world, "PollRecord", {
+    consumerAction(setup, "PollRecord", {
       kind: "protocol",
       cites: ["groups.poll"],
       choices: partitions,
@@ -74,12 +74,12 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
         const offset = own.positions[partition] ?? 0
         own.positions = { ...own.positions, [partition]: offset + 1 }
         own.uncommitted = union(own.uncommitted, [partition])
-        doFirst(it, { does: "collected", partition, offset })
+        prependTasks(it, { does: "collected", partition, offset })
         if (!revokesInBackground(it)) endTask(it)
       },
     }),
-    returnCollectedRecord(world),
-    consumerAction(world, "ProcessRecord", {
+    returnCollectedRecord(setup),
+    consumerAction(setup, "ProcessRecord", {
       kind: "protocol",
       cites: ["groups.poll"],
       guard: (it) =>
@@ -87,7 +87,7 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
         (it.settings.handler === "quick" || (it.own.isOverdue && !(it.settings.client === "kafkajs" && isListed(it)))),
       effect: endTask,
     }),
-    consumerAction(world, "AutoCommit", {
+    consumerAction(setup, "AutoCommit", {
       kind: "protocol",
       cites: ["groups.auto-commit"],
       guard(it) {
@@ -97,21 +97,21 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
       },
       effect: (it) => sendCommit(it, partitionsIn(it.own.positions)),
     }),
-    consumerAction(world, "ExceedPollInterval", {
+    consumerAction(setup, "ExceedPollInterval", {
       kind: "fault",
       spends: "slowPolls",
       cites: ["groups.poll-interval"],
       guard: (it) => !it.own.isOverdue && (isProcessing(it) || isCallback(it.own.tasks[0])),
       effect: exceedPollInterval,
     }),
-    consumerAction(world, "RunSlowHandler", {
+    consumerAction(setup, "RunSlowHandler", {
       kind: "protocol",
       cites: ["groups.poll-interval"],
       guard: (it) => it.settings.handler === "slow" && !it.own.isOverdue && isProcessing(it),
       effect(it) {
         const { history } = it.draft
-        const record = recordName(it.own.tasks[0] as Extract<Task, { offset: number }>)
-        if (history.overran.includes(record)) note(it.draft, "secondOverrun", { consumer: it.name, record })
+        const record = recordName(it.own.tasks[0] as Extract<ConsumerTask, { offset: number }>)
+        if (history.overran.includes(record)) noteIncident(it.draft, "secondOverrun", { consumer: it.name, record })
         history.overran = union(history.overran, [record])
         exceedPollInterval(it)
       },
@@ -120,12 +120,12 @@ export function recordActions(world: GroupWorld): readonly Action<Grouped>[] {
 }
 
 /** KAFKA-20332: a partition can be revoked after a poll has collected its record. */
-const revokesInBackground = ({ settings, rules }: Seen): boolean =>
+const revokesInBackground = ({ settings, rules }: ConsumerView): boolean =>
   settings.protocol === "consumer" && rules.revocation === "inBackground"
 
 /** The end of a poll. It is a separate step only if partitions can be revoked in the background. */
-const returnCollectedRecord = (world: GroupWorld): Action<Grouped> =>
-  consumerAction(world, "ReturnCollectedRecord", {
+const returnCollectedRecord = (setup: GroupSetup): Action<GroupModelState> =>
+  consumerAction(setup, "ReturnCollectedRecord", {
     kind: "protocol",
     cites: ["groups.revocation"],
     guard: ({ own }) => own.tasks[0]?.does === "collected",

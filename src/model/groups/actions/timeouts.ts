@@ -2,22 +2,22 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { isTimeoutExplained } from "../causes.ts"
-import { holdersIn } from "../codec.ts"
-import type { Timeout } from "../coordinator/requests.ts"
-import { timersOf } from "../coordinator/timers.ts"
+import { listHolders } from "../codec.ts"
+import type { GroupTimeout } from "../coordinator/requests.ts"
+import { listTimers } from "../coordinator/timers.ts"
 import { noteDisplaced } from "../faults.ts"
-import { note, noteEvicted } from "../history.ts"
+import { noteEvicted, noteIncident } from "../history.ts"
 import {
   consumerOf,
   type GroupCall,
-  type Grouped,
+  type GroupModelState,
+  type GroupSetup,
   type GroupView,
-  type GroupWorld,
   groupAt,
   without,
 } from "../state.ts"
 import { execute, isServing } from "./runtime.ts"
-import { joinsInVain } from "./timeouts.variants.ts"
+import { isFencedOnRejoin } from "./timeouts.variants.ts"
 
 /** Whether a process has a member id, or will get it from a response that is on its way. */
 function isInUse(state: GroupView, broker: BrokerId, id: string): boolean {
@@ -34,7 +34,7 @@ function isInUse(state: GroupView, broker: BrokerId, id: string): boolean {
   const isReturning = (): boolean =>
     own?.status === "running" &&
     own.memberId === "" &&
-    holdersIn(groupAt(state, broker).group).some((one) => one.memberId === id && one.instanceId !== null)
+    listHolders(groupAt(state, broker).group).some((one) => one.memberId === id && one.instanceId !== null)
   return own?.memberId === id || isReturning() || (connection?.calls.some(isComing) ?? false)
 }
 
@@ -50,54 +50,58 @@ function isSilent(state: GroupView, broker: BrokerId, id: string): boolean {
   )
 }
 
-interface Due {
+interface TimerChoice {
   readonly broker: BrokerId
-  readonly timer: Timeout["timer"]
+  readonly timer: GroupTimeout["timer"]
   /** Absent in a timer of the whole group. */
   readonly consumer?: string
 }
 
-const dueTimer = (world: GroupWorld, state: GroupView, { broker, timer, consumer }: Due): Timeout | undefined =>
-  timersOf(current(groupAt(state, broker).group)).find(
+const findDueTimer = (
+  setup: GroupSetup,
+  state: GroupView,
+  { broker, timer, consumer }: TimerChoice,
+): GroupTimeout | undefined =>
+  listTimers(current(groupAt(state, broker).group)).find(
     (one) =>
       one.timer === timer &&
       one.memberIds.every(
         (id) =>
           (consumer ?? consumerOf(id)) === consumerOf(id) &&
-          (isSilent(state, broker, id) || joinsInVain(world, state, broker, id)),
+          (isSilent(state, broker, id) || isFencedOnRejoin(setup, state, broker, id)),
       ),
   )
 
 /** The timer of a revocation removes a silent member just as its session does, so it needs no step of its own. */
-export function timeoutActions(world: GroupWorld): readonly Action<Grouped>[] {
-  const timeout = (name: string, timers: readonly Omit<Due, "broker">[]) =>
-    action<Grouped, Due>(name, {
+export function timeoutActions(setup: GroupSetup): readonly Action<GroupModelState>[] {
+  const timeout = (name: string, timers: readonly Omit<TimerChoice, "broker">[]) =>
+    action<GroupModelState, TimerChoice>(name, {
       // These timers are long, so random runs must let other events come first.
       kind: name === "EndInitialDelay" ? "protocol" : "healing",
       cites: ["groups.timeouts"],
-      choices: world.log.brokers.flatMap((broker) => timers.map((one) => ({ ...one, broker }))),
-      guard: (state, due) => isServing(world, state, due.broker) && dueTimer(world, state, due) !== undefined,
+      choices: setup.log.brokers.flatMap((broker) => timers.map((one) => ({ ...one, broker }))),
+      guard: (state, due) => isServing(setup, state, due.broker) && findDueTimer(setup, state, due) !== undefined,
       effect(draft, due) {
-        const input = dueTimer(world, draft, due) as Timeout
+        const input = findDueTimer(setup, draft, due) as GroupTimeout
         const { group } = groupAt(draft, due.broker)
         const members = without(input.memberIds, group?.type === "classic" ? group.pendingMembers : [])
         const onlyForUnusedIds = members.length === 0 && input.memberIds.length > 0
         if (
           due.timer !== "initialDelay" &&
           !onlyForUnusedIds &&
-          !isTimeoutExplained(world, draft, due.broker, input.memberIds)
+          !isTimeoutExplained(setup, draft, due.broker, input.memberIds)
         )
-          note(draft, "timeout", { timer: due.timer })
+          noteIncident(draft, "timeout", { timer: due.timer })
         noteEvicted(draft, members.filter((id) => isInUse(draft, due.broker, id)).map(consumerOf))
-        if (world.log.isLatest(draft, due.broker)) for (const id of members) noteDisplaced(draft, id)
-        execute(world, draft, due.broker, input)
+        if (setup.log.isLatest(draft, due.broker)) for (const id of members) noteDisplaced(draft, id)
+        execute(setup, draft, due.broker, input)
       },
     })
   return [
     timeout("EndInitialDelay", [{ timer: "initialDelay" }]),
     timeout(
       "ExpireMember",
-      world.names.flatMap(
+      setup.names.flatMap(
         (consumer) =>
           [
             { consumer, timer: "session" },

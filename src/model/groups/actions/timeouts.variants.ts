@@ -1,9 +1,9 @@
 import type { BrokerId } from "../../broker/ids.ts"
 import { fencesEpochZero } from "../coordinator/consumer-group.variants.ts"
-import { consumerOf, type GroupCall, type GroupView, type GroupWorld, groupAt } from "../state.ts"
+import { consumerOf, type GroupCall, type GroupSetup, type GroupView, groupAt } from "../state.ts"
 
 /** Before KAFKA-19233 a member that joined again was fenced each time, so its session expired although it was not silent. */
-export function joinsInVain({ config }: GroupWorld, state: GroupView, broker: BrokerId, id: string): boolean {
+export function isFencedOnRejoin({ config }: GroupSetup, state: GroupView, broker: BrokerId, id: string): boolean {
   const { group } = groupAt(state, broker)
   if (group?.type !== "consumer" || !fencesEpochZero(config.group)) return false
   const isKnown = group.members.some((one) => one.memberId === id && one.protocols === null && one.previousEpoch > 0)

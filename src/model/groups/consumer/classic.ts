@@ -1,10 +1,16 @@
 import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { subscribedAmong } from "../assignors.ts"
+import { filterSubscribed } from "../assignors.ts"
 import { textCodec } from "../codec.ts"
 import { assignorsOf, isCooperative } from "../config.ts"
 import { partitionsIn } from "../coordinator/group.ts"
-import type { GroupResponse, Heartbeat, JoinGroup, OffsetCommit, SyncGroup } from "../coordinator/requests.ts"
+import type {
+  ClassicHeartbeat,
+  GroupOffsetCommit,
+  GroupResponse,
+  JoinGroup,
+  SyncGroup,
+} from "../coordinator/requests.ts"
 import { beginExemption } from "../faults.ts"
 import { noteFreshJoin } from "../history.ts"
 import { without } from "../state.ts"
@@ -16,18 +22,28 @@ import {
   resetsAtRebalance,
   stopsRejoiningAtJoin,
 } from "./classic.variants.ts"
-import { assignAsLeader, protocolsOf, seesNewPartitions } from "./leader.ts"
+import { assignAsLeader, buildProtocols, seesNewPartitions } from "./leader.ts"
 import { loseAll } from "./positions.ts"
-import { awaits, doFirst, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
+import {
+  awaits,
+  type ConsumerProcess,
+  type ConsumerView,
+  fail,
+  identityOf,
+  lastCommit,
+  prependTasks,
+  revoke,
+  send,
+} from "./process.ts"
 
 /** Whether the next poll of a classic consumer joins the group, or applies an assignment (rejoinNeededOrPending). */
-export function classicMustRebalance(it: Seen): boolean {
+export function mustRebalanceClassic(it: ConsumerView): boolean {
   const { own } = it
   if (own.tasks.length > 0 || awaits(it, "JoinGroup", "SyncGroup")) return false
   return own.received !== null || own.rejoinNeeded || !sameData(own.topics, own.sentTopics) || seesNewPartitions(it)
 }
 
-export function classicRebalance(it: Process): void {
+export function rebalanceClassic(it: ConsumerProcess): void {
   const { own } = it
   const { received } = own
   if (received === null) {
@@ -39,7 +55,7 @@ export function classicRebalance(it: Process): void {
   own.received = null
   own.isPrepared = false
   const revoked = without(own.owned, received)
-  const isOutdated = subscribedAmong(received, [own]).length < received.length
+  const isOutdated = filterSubscribed(received, [own]).length < received.length
   own.rejoinNeeded ||= isOutdated || revoked.length > 0
   if (isOutdated) return
   dropRevokedPositions(it)
@@ -49,25 +65,28 @@ export function classicRebalance(it: Process): void {
 }
 
 /** An eager member gives up everything, and a cooperative one only what it has unsubscribed from (ConsumerCoordinator.onJoinPrepare). */
-export function prepareJoin(it: Process): void {
+export function prepareJoin(it: ConsumerProcess): void {
   const { own } = it
   own.isPrepared = true
   if (own.epoch < 0) loseAll(it)
   else
-    doFirst(it, ...revoke(it, without(own.owned, isCooperative(it.settings) ? subscribedAmong(own.owned, [own]) : [])))
+    prependTasks(
+      it,
+      ...revoke(it, without(own.owned, isCooperative(it.settings) ? filterSubscribed(own.owned, [own]) : [])),
+    )
 }
 
-export function sendJoin(it: Process): void {
+export function sendJoin(it: ConsumerProcess): void {
   const { own } = it
   if (!own.isPrepared) return
   own.phase = "joining"
   own.sentTopics = own.topics
   if (own.owned.length === 0) noteFreshJoin(it.draft, it.name)
-  send(it, { kind: "JoinGroup", ...identityOf(it), protocolType: "consumer", protocols: protocolsOf(it) })
+  send(it, { kind: "JoinGroup", ...identityOf(it), protocolType: "consumer", protocols: buildProtocols(it) })
 }
 
 /** Null while it sends none. kafkajs has no thread for heartbeats. */
-export function classicHeartbeat(it: Seen): Heartbeat | null {
+export function buildClassicHeartbeat(it: ConsumerView): ClassicHeartbeat | null {
   const { own, settings } = it
   const isOn = own.phase === "stable" || heartbeatsWhileJoining(it)
   return isOn && (settings.client !== "kafkajs" || own.tasks.length === 0)
@@ -76,21 +95,21 @@ export function classicHeartbeat(it: Seen): Heartbeat | null {
 }
 
 /** A static member sends nothing, so that its partitions wait for it (AbstractCoordinator.maybeLeaveGroup). */
-export function classicLeave(it: Process): void {
+export function leaveClassic(it: ConsumerProcess): void {
   if (it.settings.instanceId === undefined && it.own.memberId !== "")
     send(it, { kind: "LeaveGroup", ...identityOf(it) })
   resetGeneration(it, true)
 }
 
-function resetGeneration({ own }: Process, forgetsId: boolean): void {
+function resetGeneration({ own }: ConsumerProcess, forgetsId: boolean): void {
   Object.assign(own, { phase: "unjoined", epoch: -1, received: null, rejoinNeeded: true, isPrepared: false })
   if (forgetsId) own.memberId = ""
 }
 
 /** The response handlers of AbstractCoordinator. */
-export function classicAnswer(
-  it: Process,
-  request: JoinGroup | SyncGroup | Heartbeat | OffsetCommit,
+export function handleClassicResponse(
+  it: ConsumerProcess,
+  request: JoinGroup | SyncGroup | ClassicHeartbeat | GroupOffsetCommit,
   response: GroupResponse,
 ): void {
   const { own } = it
@@ -106,7 +125,7 @@ export function classicAnswer(
         Object.assign(own, {
           phase: "stable",
           rejoinNeeded: false,
-          received: assignmentIn(it, response),
+          received: readAssignment(it, response),
         })
       break
     case "MEMBER_ID_REQUIRED":
@@ -131,17 +150,17 @@ export function classicAnswer(
 }
 
 /** kafkajs ignores topics that it has not subscribed to, and does not join again for them (ConsumerGroup.sync). */
-function assignmentIn({ own, settings }: Seen, { assignment = "" }: GroupResponse): readonly PartitionName[] {
+function readAssignment({ own, settings }: ConsumerView, { assignment = "" }: GroupResponse): readonly PartitionName[] {
   const partitions = textCodec.partitionsOf(assignment)
-  return settings.client === "kafkajs" ? subscribedAmong(partitions, [own]) : partitions
+  return settings.client === "kafkajs" ? filterSubscribed(partitions, [own]) : partitions
 }
 
-function sendSync(it: Process, response: GroupResponse): void {
+function sendSync(it: ConsumerProcess, response: GroupResponse): void {
   const { own } = it
   Object.assign(own, { phase: "syncing", memberId: response.memberId, epoch: response.generation, watched: [] })
   if (stopsRejoiningAtJoin(it)) own.rejoinNeeded = false
   // Each kafkajs member watches its own topics (ConsumerGroup.checkForStaleAssignment).
-  if (it.settings.client === "kafkajs") own.watched = subscribedAmong(partitionsIn(it.state.ends), [own])
+  if (it.settings.client === "kafkajs") own.watched = filterSubscribed(partitionsIn(it.state.ends), [own])
   const assignments = response.leader === own.memberId ? assignAsLeader(it, response) : []
   if (assignments === null) fail(it, "IllegalStateException")
   else send(it, { kind: "SyncGroup", ...identityOf(it), generation: own.epoch, assignments })

@@ -3,38 +3,38 @@ import { partitionsIn } from "../coordinator/group.ts"
 import type { GroupRequest } from "../coordinator/requests.ts"
 import { without } from "../state.ts"
 import { dropPositions } from "./positions.ts"
-import type { Process, Seen } from "./process.ts"
+import type { ConsumerProcess, ConsumerView } from "./process.ts"
 
 /** An older rule: the JoinGroup response ended the attempts to join, even if SyncGroup then failed. */
-export const stopsRejoiningAtJoin = ({ rules }: Seen): boolean => rules.rejoinEnds === "atJoin"
+export const stopsRejoiningAtJoin = ({ rules }: ConsumerView): boolean => rules.rejoinEnds === "atJoin"
 
 /** An older rule: a sticky assignor left a partition with both members that claimed it. */
-export const keepsRivalClaims = ({ rules }: Seen): boolean => rules.rivalClaims === "bothKept"
+export const keepsRivalClaims = ({ rules }: ConsumerView): boolean => rules.rivalClaims === "bothKept"
 
 /** An older rule: a cooperative member named the generation of its last assignment, as a sticky one does. */
-export const claimsLastAssignedGeneration = ({ rules }: Seen): boolean => rules.oldClaims === "fatal"
+export const claimsLastAssignedGeneration = ({ rules }: ConsumerView): boolean => rules.oldClaims === "fatal"
 
 /** The consumers of `stopsRejoiningAtJoin` dropped the positions of revoked partitions at each assignment. */
-export function dropRevokedPositions(it: Process): void {
+export function dropRevokedPositions(it: ConsumerProcess): void {
   if (stopsRejoiningAtJoin(it)) dropPositions(it, without(partitionsIn(it.own.positions), it.own.owned))
 }
 
 /** An older rule: the heartbeats of the last generation went on during a join. */
-export const heartbeatsWhileJoining = ({ own, rules }: Seen): boolean =>
+export const heartbeatsWhileJoining = ({ own, rules }: ConsumerView): boolean =>
   own.phase === "joining" && own.epoch >= 0 && rules.oldErrors === "obeyed"
 
 /** An older rule: the error of a heartbeat counted even in a later generation. */
-export const obeysOutdated = ({ rules }: Seen, { kind }: GroupRequest): boolean =>
+export const obeysOutdated = ({ rules }: ConsumerView, { kind }: GroupRequest): boolean =>
   kind === "Heartbeat" && rules.oldErrors === "obeyed"
 
 /** Older rules: REBALANCE_IN_PROGRESS for SyncGroup or a commit made a consumer forget its generation. */
-export const resetsAtRebalance = ({ rules }: Seen, { kind }: GroupRequest): boolean =>
+export const resetsAtRebalance = ({ rules }: ConsumerView, { kind }: GroupRequest): boolean =>
   (kind === "SyncGroup" && rules.refusedSync === "resets") ||
   (kind === "OffsetCommit" && rules.refusedCommit === "resets")
 
 /** An older rule: the leader threw when it moved a partition that a member claimed from an earlier generation. */
 export function failsAtOldClaim(
-  { rules }: Seen,
+  { rules }: ConsumerView,
   members: readonly { readonly generation: number; readonly owned: readonly PartitionName[] }[],
   shares: readonly (readonly PartitionName[])[],
 ): boolean {

@@ -3,16 +3,25 @@ import type { PartitionName } from "../../broker/ids.ts"
 import type { ConsumerGroupHeartbeat, GroupResponse } from "../coordinator/requests.ts"
 import { endExemption } from "../faults.ts"
 import { noteFreshJoin } from "../history.ts"
-import { type Consumer, type Task, union, without } from "../state.ts"
-import { giveUp, loseAll } from "./positions.ts"
-import { awaits, fail, identityOf, lastCommit, type Process, revoke, type Seen, send } from "./process.ts"
+import { type ConsumerTask, type GroupConsumer, union, without } from "../state.ts"
+import { loseAll, releasePartitions } from "./positions.ts"
+import {
+  awaits,
+  type ConsumerProcess,
+  type ConsumerView,
+  fail,
+  identityOf,
+  lastCommit,
+  revoke,
+  send,
+} from "./process.ts"
 
 /** The assignment that a consumer is applying. It finishes that one even if a newer one arrives. */
-const inProgress = ({ tasks }: Consumer): readonly PartitionName[] | undefined =>
+const inProgress = ({ tasks }: GroupConsumer): readonly PartitionName[] | undefined =>
   tasks.flatMap((task) => (task.does === "acknowledge" ? [task.partitions] : []))[0]
 
 /** Whether a consumer of KIP-848 can join, or begin to apply an assignment (AbstractMembershipManager.maybeReconcile). */
-export function modernMustRebalance(it: Seen): boolean {
+export function mustRebalanceKip848(it: ConsumerView): boolean {
   const { own, settings } = it
   const isInPoll = own.tasks.length === 0
   if (own.phase === "unjoined") return isInPoll && (own.owned.length > 0 || !awaits(it, "ConsumerGroupHeartbeat"))
@@ -22,7 +31,7 @@ export function modernMustRebalance(it: Seen): boolean {
   )
 }
 
-export function modernRebalance(it: Process): void {
+export function rebalanceKip848(it: ConsumerProcess): void {
   const { own } = it
   const partitions = own.received
   if (partitions === null) {
@@ -31,8 +40,8 @@ export function modernRebalance(it: Process): void {
     return
   }
   own.received = null
-  if (revokesInBackground(own)) giveUp(it, without(own.owned, partitions))
-  const changes: Task[] = [
+  if (revokesInBackground(own)) releasePartitions(it, without(own.owned, partitions))
+  const changes: ConsumerTask[] = [
     ...lastCommit(it),
     ...revoke(it, without(own.owned, partitions)),
     { does: "assigned", partitions: without(partitions, own.owned) },
@@ -40,7 +49,7 @@ export function modernRebalance(it: Process): void {
   own.tasks = [...own.tasks, ...(sameData(own.applied, partitions) ? [] : changes), { does: "acknowledge", partitions }]
 }
 
-function joinWithEpochZero(it: Process): void {
+function joinWithEpochZero(it: ConsumerProcess): void {
   const { own, connection } = it
   if (own.memberId === "" && !waitsForMemberId(it)) {
     connection.ids += 1
@@ -51,7 +60,7 @@ function joinWithEpochZero(it: Process): void {
 }
 
 /** The next heartbeat. A consumer lists its partitions only when it has finished an assignment, and after a failure (HeartbeatState.buildRequestData). */
-export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
+export function buildKip848Heartbeat(it: ConsumerView): ConsumerGroupHeartbeat | null {
   const { own } = it
   if (own.phase === "unjoined") return null
   const listed = union(own.applied ?? [], reportedInAdvance(it))
@@ -67,7 +76,7 @@ export function modernHeartbeat(it: Seen): ConsumerGroupHeartbeat | null {
   }
 }
 
-export function modernLeave(it: Process): void {
+export function leaveKip848(it: ConsumerProcess): void {
   const memberEpoch = it.settings.instanceId === undefined ? -1 : -2
   if (it.own.phase !== "unjoined" || leavesWhileFenced(it))
     send(it, {
@@ -82,12 +91,15 @@ export function modernLeave(it: Process): void {
 }
 
 /** The task in flight ends, but the rest of an assignment is dropped. The next poll loses all partitions. */
-function becomeFenced({ own }: Process): void {
+function becomeFenced({ own }: ConsumerProcess): void {
   const tasks = own.tasks.filter(({ does }, at) => at === 0 || !["assigned", "revoked", "acknowledge"].includes(does))
   Object.assign(own, { phase: "unjoined", epoch: -1, received: null, applied: null, owes: "nothing", tasks })
 }
 
-export function modernAnswer(it: Process, { error, memberId, generation, partitions }: GroupResponse): void {
+export function handleKip848Response(
+  it: ConsumerProcess,
+  { error, memberId, generation, partitions }: GroupResponse,
+): void {
   const { own } = it
   if (own.phase === "unjoined") return
   if (error === "NONE") {
@@ -103,16 +115,16 @@ export function modernAnswer(it: Process, { error, memberId, generation, partiti
 // Variants of these rules.
 
 /** An older rule: partitions were revoked while a poll had collected their records. Only `revocation: inBackground` has that task. */
-const revokesInBackground = ({ tasks }: Consumer): boolean => tasks[0]?.does === "collected"
+const revokesInBackground = ({ tasks }: GroupConsumer): boolean => tasks[0]?.does === "collected"
 
 /** A mutant: the coordinator generates the member id. */
-const waitsForMemberId = ({ rules }: Seen): boolean => rules.memberId === "ofCoordinator"
+const waitsForMemberId = ({ rules }: ConsumerView): boolean => rules.memberId === "ofCoordinator"
 
 /** An unreleased fix: a fenced consumer sends a leave heartbeat too. */
-const leavesWhileFenced = ({ own, rules }: Seen): boolean => own.memberId !== "" && rules.fencedLeave === "sent"
+const leavesWhileFenced = ({ own, rules }: ConsumerView): boolean => own.memberId !== "" && rules.fencedLeave === "sent"
 
 /** An unreleased fix: a heartbeat also lists the partitions that the consumer has yet to add. */
-function reportedInAdvance({ own, rules }: Seen): readonly PartitionName[] {
+function reportedInAdvance({ own, rules }: ConsumerView): readonly PartitionName[] {
   const coming = union(inProgress(own) ?? [], own.received ?? [])
   return coming.length > 0 && rules.reportedPartitions === "granted" ? coming : []
 }

@@ -1,16 +1,16 @@
 import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
-import { assignRanges, assignSticky, subscribedAmong } from "../assignors.ts"
-import { metadataText, readMetadata, textCodec } from "../codec.ts"
+import { assignRanges, assignSticky, filterSubscribed } from "../assignors.ts"
+import { encodeMetadata, readMetadata, textCodec } from "../codec.ts"
 import { assignorsOf } from "../config.ts"
-import { type Protocol, partitionsIn } from "../coordinator/group.ts"
+import { type MemberProtocol, partitionsIn } from "../coordinator/group.ts"
 import type { GroupResponse, SyncGroup } from "../coordinator/requests.ts"
 import { without } from "../state.ts"
 import { claimsLastAssignedGeneration, failsAtOldClaim, keepsRivalClaims } from "./classic.variants.ts"
-import type { Process, Seen } from "./process.ts"
+import type { ConsumerProcess, ConsumerView } from "./process.ts"
 
 /** What a classic member claims in its JoinGroup. A sticky one names its last assignment, although it has given that up. */
-export function protocolsOf(it: Seen): readonly Protocol[] {
+export function buildProtocols(it: ConsumerView): readonly MemberProtocol[] {
   const { own, settings } = it
   return assignorsOf(settings).map((name) => {
     const claims = name === "sticky" ? (own.applied ?? []) : own.owned
@@ -18,14 +18,14 @@ export function protocolsOf(it: Seen): readonly Protocol[] {
     // kafkajs sends the same metadata in every round.
     return {
       name,
-      metadata: metadataText(own.topics, own.owned, claims, settings.client === "kafkajs" ? -1 : generation),
+      metadata: encodeMetadata(own.topics, own.owned, claims, settings.client === "kafkajs" ? -1 : generation),
     }
   })
 }
 
 /** The leader computes everybody's assignment, and from now on watches the topics. Null if it throws (ConsumerCoordinator.onLeaderElected). */
 export function assignAsLeader(
-  it: Process,
+  it: ConsumerProcess,
   { members = [], protocolName, skipAssignment }: GroupResponse,
 ): SyncGroup["assignments"] | null {
   const { own, state, settings } = it
@@ -38,7 +38,7 @@ export function assignAsLeader(
       memberId,
       assignment: textCodec.assignmentOf(own.watched.filter((_, index) => index % all.length === at)),
     }))
-  own.watched = subscribedAmong(partitionsIn(state.ends), all)
+  own.watched = filterSubscribed(partitionsIn(state.ends), all)
   if (skipAssignment) return []
   const wins = (member: (typeof all)[number], partition: PartitionName): boolean =>
     all.every(
@@ -57,6 +57,6 @@ export function assignAsLeader(
   }))
 }
 
-export const seesNewPartitions = ({ own: { watched }, state }: Seen): boolean =>
+export const seesNewPartitions = ({ own: { watched }, state }: ConsumerView): boolean =>
   watched.length > 0 &&
-  subscribedAmong(partitionsIn(state.ends), [{ topics: watched.map(topicOf) }]).length > watched.length
+  filterSubscribed(partitionsIn(state.ends), [{ topics: watched.map(topicOf) }]).length > watched.length

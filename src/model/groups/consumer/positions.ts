@@ -1,35 +1,35 @@
 import type { PartitionName } from "../../broker/ids.ts"
 import { noteDropped } from "../causes.ts"
-import type { GroupResponse, OffsetCommit, OffsetFetch } from "../coordinator/requests.ts"
+import type { GroupOffsetCommit, GroupResponse, OffsetFetch } from "../coordinator/requests.ts"
 import { noteAcknowledged, noteStart, noteUnsaved, uncommittedOf } from "../history.ts"
-import { type Consumer, type GroupWorld, union, without } from "../state.ts"
+import { type GroupConsumer, type GroupSetup, union, without } from "../state.ts"
 import { commitsWhileSyncing, keepsPositions, resetsAfterFailure } from "./positions.variants.ts"
-import { awaits, doFirst, identityOf, type Process, type Seen, send } from "./process.ts"
+import { awaits, type ConsumerProcess, type ConsumerView, identityOf, prependTasks, send } from "./process.ts"
 
-export function dropPositions({ own }: Process, partitions: readonly PartitionName[]): void {
+export function dropPositions({ own }: ConsumerProcess, partitions: readonly PartitionName[]): void {
   own.positions = Object.fromEntries(Object.entries(own.positions).filter(([one]) => !partitions.includes(one)))
   own.uncommitted = without(own.uncommitted, partitions)
 }
 
-export function giveUp(it: Process, partitions: readonly PartitionName[]): void {
+export function releasePartitions(it: ConsumerProcess, partitions: readonly PartitionName[]): void {
   it.own.owned = without(it.own.owned, partitions)
   if (!keepsPositions(it)) dropPositions(it, partitions)
 }
 
 /** Others may own its partitions already, so it does not commit them. */
-export function loseAll(it: Process): void {
+export function loseAll(it: ConsumerProcess): void {
   const partitions = it.own.owned
   if (partitions.length === 0) return
   noteDropped(it, `loses ${partitions.join(", ")}`)
   noteUnsaved(it.draft, uncommittedOf(it.own))
-  doFirst(it, { does: "lost", partitions })
+  prependTasks(it, { does: "lost", partitions })
 }
 
 /** A classic client rejects a commit between its JoinGroup and the response to its SyncGroup (sendOffsetCommitRequest). */
-export const mayCommit = (it: Seen): boolean => it.own.phase === "stable" || commitsWhileSyncing(it)
+export const mayCommit = (it: ConsumerView): boolean => it.own.phase === "stable" || commitsWhileSyncing(it)
 
 /** Returns whether a request left. Java commits every position; the others only those that a record has moved. */
-export function sendCommit(it: Process, partitions: readonly PartitionName[]): boolean {
+export function sendCommit(it: ConsumerProcess, partitions: readonly PartitionName[]): boolean {
   const { own, settings } = it
   const offsets = Object.entries(own.positions).filter(
     ([one]) => partitions.includes(one) && (settings.client === "java" || own.uncommitted.includes(one)),
@@ -41,11 +41,15 @@ export function sendCommit(it: Process, partitions: readonly PartitionName[]): b
   return mayCommit(it)
 }
 
-export function commitAnswer(it: Process, { offsets }: OffsetCommit, { error }: GroupResponse): void {
+export function handleCommitResponse(
+  it: ConsumerProcess,
+  { offsets }: GroupOffsetCommit,
+  { error }: GroupResponse,
+): void {
   const { own, draft } = it
   if (own.tasks[0]?.does === "awaitCommit" && !awaits(it, "OffsetCommit")) {
     own.tasks = own.tasks.slice(1)
-    if (error === "NOT_COORDINATOR") doFirst(it, { does: "commit", partitions: own.owned })
+    if (error === "NOT_COORDINATOR") prependTasks(it, { does: "commit", partitions: own.owned })
   }
   if (error === "NONE") {
     own.uncommitted = own.uncommitted.filter((one) => offsets[one] !== own.positions[one])
@@ -59,7 +63,7 @@ export function commitAnswer(it: Process, { offsets }: OffsetCommit, { error }: 
 }
 
 /** For the properties: a commit ends the exemption of unsaved records, unless a consumer still holds or awaits an older position. */
-function noteSaved({ draft, name, own, connection }: Process, offsets: OffsetCommit["offsets"]): void {
+function noteSaved({ draft, name, own, connection }: ConsumerProcess, offsets: GroupOffsetCommit["offsets"]): void {
   const { unsavedOffsets, overtaken } = draft.history
   for (const [partition, unsaved] of Object.entries(unsavedOffsets)) {
     if ((offsets[partition] ?? 0) < unsaved || overtaken[name]?.[partition] !== undefined) continue
@@ -80,11 +84,11 @@ function noteSaved({ draft, name, own, connection }: Process, offsets: OffsetCom
   }
 }
 
-export const withoutPosition = ({ owned, positions }: Consumer): PartitionName[] =>
+export const withoutPosition = ({ owned, positions }: GroupConsumer): PartitionName[] =>
   owned.filter((one) => !(one in positions))
 
 /** Asks for the offsets of all partitions without a position. */
-export const offsetFetchOf = ({ requireStable }: GroupWorld, { own, settings }: Seen): OffsetFetch => ({
+export const buildOffsetFetch = ({ requireStable }: GroupSetup, { own, settings }: ConsumerView): OffsetFetch => ({
   kind: "OffsetFetch",
   member: settings.protocol === "consumer" ? { memberId: own.memberId, epoch: own.epoch } : null,
   partitions: withoutPosition(own),
@@ -92,8 +96,8 @@ export const offsetFetchOf = ({ requireStable }: GroupWorld, { own, settings }: 
 })
 
 /** A partition starts at its committed offset. auto.offset.reset applies only if there is none (updateFetchPositions). */
-export function offsetsAnswer(
-  it: Process,
+export function handleOffsetFetchResponse(
+  it: ConsumerProcess,
   { partitions }: OffsetFetch,
   { error, offsets, unstable = [] }: GroupResponse,
 ): void {

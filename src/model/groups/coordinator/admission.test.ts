@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { heartbeat, join, profile } from "../../../../test/group-coordinator.ts"
-import { refusalOf } from "./admission.ts"
+import { validateGroupRequest } from "./admission.ts"
 import type { GroupError, GroupInput } from "./requests.ts"
 
 const from = { memberId: "a", instanceId: null, generation: 1 }
@@ -23,5 +23,5 @@ test.each<readonly [GroupError | undefined, string, GroupInput]>([
   ["INVALID_REQUEST", "g", heartbeat("a", 0, ["t-0"])],
   ["UNSUPPORTED_ASSIGNOR", "g", { ...heartbeat("a", 0), profile: { ...profile, assignor: "sticky" } }],
 ])("request %# is refused with %s", (error, groupId, input) => {
-  expect(refusalOf(groupId, input, () => 10)?.error).toBe(error)
+  expect(validateGroupRequest(groupId, input, () => 10)?.error).toBe(error)
 })

@@ -10,8 +10,12 @@ const takesEmptyId = (input: GroupInput<unknown>): boolean =>
   (input.kind === "OffsetCommit" && !input.isTransactional)
 
 /** What any broker refuses before it looks for the group. Null for a well-formed request (GroupCoordinatorService). */
-export function refusalOf(groupId: string, input: GroupInput<unknown>, limit: Limits): GroupResponse<never> | null {
-  if (input.kind === "ConsumerGroupHeartbeat") return refusalOfHeartbeat(groupId, input)
+export function validateGroupRequest(
+  groupId: string,
+  input: GroupInput<unknown>,
+  limit: Limits,
+): GroupResponse<never> | null {
+  if (input.kind === "ConsumerGroupHeartbeat") return validateHeartbeat(groupId, input)
   if (input.kind === "SyncGroup" && (input.protocol?.type === null || input.protocol?.name === null))
     return { error: "INCONSISTENT_GROUP_PROTOCOL" }
   if (groupId === "" && !takesEmptyId(input)) return { error: "INVALID_GROUP_ID" }
@@ -21,7 +25,7 @@ export function refusalOf(groupId: string, input: GroupInput<unknown>, limit: Li
   return fits ? null : { error: "INVALID_SESSION_TIMEOUT" }
 }
 
-function refusalOfHeartbeat(groupId: string, request: ConsumerGroupHeartbeat): GroupResponse<never> | null {
+function validateHeartbeat(groupId: string, request: ConsumerGroupHeartbeat): GroupResponse<never> | null {
   const { memberId, memberEpoch, instanceId, profile, isFull, owned } = request
   const invalid = (message: string): GroupResponse<never> => ({ error: "INVALID_REQUEST", message })
   const needsMemberId = !isBefore(1, request) || memberEpoch > 0 || memberEpoch === -1

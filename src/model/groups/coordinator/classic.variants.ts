@@ -1,9 +1,9 @@
 import { sameData } from "../../../engine/data.ts"
 import { topicOf } from "../../broker/names.ts"
-import { subscribedAmong } from "../assignors.ts"
+import { filterSubscribed } from "../assignors.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
-import { type ClassicGroup, type ClassicMember, metadataOf } from "./group.ts"
-import type { Operation } from "./operation.ts"
+import { type ClassicGroupMetadata, type ClassicMember, metadataOf } from "./group.ts"
+import type { GroupOperation } from "./operation.ts"
 import type { SyncGroup } from "./requests.ts"
 
 /** Before KIP-394 the first JoinGroup of a dynamic member added it to the group. */
@@ -16,27 +16,31 @@ export const keepsPredecessor = ({ predecessor }: CoordinatorRules): boolean => 
 export const hidesLeadership = ({ returningLeader }: CoordinatorRules): boolean => returningLeader === "untold"
 
 /** A mutant: the join phase goes on although its last pending member has joined. */
-export const overlooksPendingMember = (rules: CoordinatorRules, group: ClassicGroup, memberId: string): boolean =>
+export const overlooksPendingMember = (
+  rules: CoordinatorRules,
+  group: ClassicGroupMetadata,
+  memberId: string,
+): boolean =>
   group.state === "PreparingRebalance" && group.pendingMembers.includes(memberId) && rules.lastPendingId === "unnoticed"
 
 /** A mutant: a group stays in its first generation. */
-export const keepsGeneration = (rules: CoordinatorRules, group: ClassicGroup): boolean =>
+export const keepsGeneration = (rules: CoordinatorRules, group: ClassicGroupMetadata): boolean =>
   rules.generation === "kept" && group.generation > 0
 
 /** Before KAFKA-9801 a static member that returned while the leader computed the assignment got that generation. */
-export const admitsWhileCompleting = (rules: CoordinatorRules, group: ClassicGroup): boolean =>
+export const admitsWhileCompleting = (rules: CoordinatorRules, group: ClassicGroupMetadata): boolean =>
   group.state === "CompletingRebalance" && rules.returnWhileCompleting === "answered"
 
 /** An unreleased fix, and the rule before KAFKA-9801: the group stops waiting for the SyncGroup of a replaced member. */
-export function forgetReplacedSync(rules: CoordinatorRules, group: ClassicGroup, memberId: string): void {
+export function forgetReplacedSync(rules: CoordinatorRules, group: ClassicGroupMetadata, memberId: string): void {
   if (rules.replacedSync === "forgotten" || admitsWhileCompleting(rules, group))
     group.pendingSync = group.pendingSync.filter((id) => id !== memberId)
 }
 
 /** The fixes of KAFKA-12759 and `unwatched-partition`: a static member returns with other topics, or to new partitions. */
 export const rebalancesAtReturn = (
-  op: Operation,
-  group: ClassicGroup,
+  op: GroupOperation,
+  group: ClassicGroupMetadata,
   old: ClassicMember,
   member: ClassicMember,
 ): boolean =>
@@ -44,19 +48,27 @@ export const rebalancesAtReturn = (
   seesUnassigned(op, group, [old])
 
 /** The fix of `unwatched-partition`. A returning leader assigns nothing, and watches its topics only from the JoinGroup response on. */
-export const rebalancesAtSync = (op: Operation, group: ClassicGroup, { memberId, assignments }: SyncGroup): boolean =>
+export const rebalancesAtSync = (
+  op: GroupOperation,
+  group: ClassicGroupMetadata,
+  { memberId, assignments }: SyncGroup,
+): boolean =>
   group.state === "Stable" && memberId === group.leader && assignments.length === 0 && seesUnassigned(op, group, [])
 
-const topicsOf = ({ codec }: Operation, member: ClassicMember): readonly string[] =>
+const topicsOf = ({ codec }: GroupOperation, member: ClassicMember): readonly string[] =>
   codec.subscriptionOf(metadataOf(member, null))?.topics ?? []
 
 /** A cooperative member may have revoked all partitions of a topic before it left, so the topics of `replaced` count too. */
-function seesUnassigned(op: Operation, { members }: ClassicGroup, replaced: readonly ClassicMember[]): boolean {
+function seesUnassigned(
+  op: GroupOperation,
+  { members }: ClassicGroupMetadata,
+  replaced: readonly ClassicMember[],
+): boolean {
   const { rules, codec, partitions } = op
   if (rules.partitionsWhileAway !== "noticed") return false
   const assigned = members.flatMap(({ assignment }) => codec.partitionsOf(assignment) ?? [])
   const topics = [...assigned.map(topicOf), ...replaced.flatMap((old) => topicsOf(op, old))]
-  return subscribedAmong(partitions, [{ topics }]).length > assigned.length
+  return filterSubscribed(partitions, [{ topics }]).length > assigned.length
 }
 
 /** An unreleased fix: the record of a group has all assignors of each member. */

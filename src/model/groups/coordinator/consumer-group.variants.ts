@@ -1,6 +1,6 @@
 import type { PartitionName } from "../../broker/ids.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
-import type { ConsumerGroup, ConsumerMember, Identity } from "./group.ts"
+import type { ConsumerGroupMetadata, ConsumerMember, MemberIdentity } from "./group.ts"
 
 /** An older rule: each group epoch got its target assignment at once, and epochs began at 0. */
 export const assignsAtOnce = ({ targets }: CoordinatorRules): boolean => targets === "atOnce"
@@ -27,12 +27,15 @@ export const skipsPreviousEpoch = ({ epochAtUnsubscribing }: CoordinatorRules): 
 export const assignsHeldPartitions = ({ heldPartitions }: CoordinatorRules): boolean => heldPartitions === "assigned"
 
 /** While epochs began at 0, the first member raised the group epoch even without a topic. */
-export const leavesEpochZero = (rules: CoordinatorRules, group: ConsumerGroup): boolean =>
+export const leavesEpochZero = (rules: CoordinatorRules, group: ConsumerGroupMetadata): boolean =>
   group.groupEpoch === 0 && assignsAtOnce(rules)
 
 /** An older rule: a classic member had to join again at each new group epoch. */
-export const isBehindGroupEpoch = (rules: CoordinatorRules, group: ConsumerGroup, { epoch }: ConsumerMember): boolean =>
-  epoch < group.groupEpoch && assignsAtOnce(rules)
+export const isBehindGroupEpoch = (
+  rules: CoordinatorRules,
+  group: ConsumerGroupMetadata,
+  { epoch }: ConsumerMember,
+): boolean => epoch < group.groupEpoch && assignsAtOnce(rules)
 
 /** An older rule: a member that had released partitions, and had to release more, entered the next epoch. */
 export function raiseEpochAtSecondRevocation(rules: CoordinatorRules, member: ConsumerMember): void {
@@ -44,5 +47,5 @@ export const waitsForItself = (rules: CoordinatorRules, member: ConsumerMember, 
   partition in member.revoking && rules.revokedAndWanted === "awaited"
 
 /** An unreleased fix: a static member may repeat its join with the member id that holds its instance id. */
-export const acceptsRepeatedJoin = (rules: CoordinatorRules, holder: Identity, from: Identity): boolean =>
+export const acceptsRepeatedJoin = (rules: CoordinatorRules, holder: MemberIdentity, from: MemberIdentity): boolean =>
   holder.memberId === from.memberId && rules.repeatedStaticJoin === "accepted"

@@ -1,30 +1,30 @@
 import { sameData } from "../../../engine/data.ts"
 import { acceptsRepeatedJoin, assignsAtOnce, fencesEpochZero } from "./consumer-group.variants.ts"
 import {
-  type ClassicGroup,
-  type ConsumerGroup,
+  type ClassicGroupMetadata,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
   emptyConsumerGroup,
+  findStaticMember,
   heldSince,
   partitionsIn,
-  staticMember,
   validateMember,
 } from "./group.ts"
 import { upgrade } from "./migration.ts"
 import { asksToRejoin } from "./migration.variants.ts"
-import type { Operation, Reply } from "./operation.ts"
+import type { GroupOperation, GroupReply } from "./operation.ts"
 import { admit, isFullFor, reconcile, updateTarget } from "./reconcile.ts"
 import { fenceMembers } from "./removal.ts"
 import type { ConsumerGroupHeartbeat, GroupError } from "./requests.ts"
 import { updateSubscription } from "./subscription.ts"
 
 /** The one request of KIP-848. It joins, leaves, and reports the partitions that a member has (consumerGroupHeartbeat). */
-export function consumerGroupHeartbeat(op: Operation, request: ConsumerGroupHeartbeat): Reply {
+export function consumerGroupHeartbeat(op: GroupOperation, request: ConsumerGroupHeartbeat): GroupReply {
   const { memberEpoch, owned } = request
   if (memberEpoch >= 0 && isFullFor(op, op.group?.members ?? [], request)) return "GROUP_MAX_SIZE_REACHED"
   const group = op.group?.type === "consumer" ? op.group : newGroupFor(op, op.group, request)
   if (typeof group === "string") return group
-  const member = memberEpoch === 0 ? joiningMember(op, group, request) : validateMember(group.members, request)
+  const member = memberEpoch === 0 ? admitJoiningMember(op, group, request) : validateMember(group.members, request)
   if (typeof member === "string") return member
   if (memberEpoch < 0) return leave(op, group, member, memberEpoch)
   if (!hasKnownEpoch(member, request) && (memberEpoch !== 0 || fencesEpochZero(op.rules))) return "FENCED_MEMBER_EPOCH"
@@ -36,12 +36,12 @@ export function consumerGroupHeartbeat(op: Operation, request: ConsumerGroupHear
   updateSubscription(op, group, member, request)
   updateTarget(op, group)
   reconcile(op, group, member, owned)
-  const isNews = memberEpoch === 0 || request.isFull || !sameData(before, member.assigned)
+  const hasChanged = memberEpoch === 0 || request.isFull || !sameData(before, member.assigned)
   return {
     error: "NONE",
     memberId: member.memberId,
     generation: member.epoch,
-    ...(isNews && { partitions: partitionsIn(member.assigned) }),
+    ...(hasChanged && { partitions: partitionsIn(member.assigned) }),
   }
 }
 
@@ -52,7 +52,12 @@ function hasKnownEpoch(member: ConsumerMember, { memberEpoch, owned }: ConsumerG
 }
 
 /** With the epoch −2, a static member keeps its place and its partitions for a successor (consumerGroupLeave). */
-function leave(op: Operation, group: ConsumerGroup, member: ConsumerMember, memberEpoch: number): Reply {
+function leave(
+  op: GroupOperation,
+  group: ConsumerGroupMetadata,
+  member: ConsumerMember,
+  memberEpoch: number,
+): GroupReply {
   const { memberId, instanceId, assigned } = member
   if (memberEpoch === -1 || instanceId === null) fenceMembers(op, group, [memberId])
   else Object.assign(member, { epoch: -2, revoking: {}, assigned: heldSince(0, partitionsIn(assigned)) })
@@ -60,10 +65,10 @@ function leave(op: Operation, group: ConsumerGroup, member: ConsumerMember, memb
 }
 
 function newGroupFor(
-  op: Operation,
-  classic: ClassicGroup | null,
+  op: GroupOperation,
+  classic: ClassicGroupMetadata | null,
   { memberEpoch }: ConsumerGroupHeartbeat,
-): ConsumerGroup | GroupError {
+): ConsumerGroupMetadata | GroupError {
   if (memberEpoch !== 0) return asksToRejoin(op.rules) ? "UNKNOWN_MEMBER_ID" : "GROUP_ID_NOT_FOUND"
   return classic === null || classic.state === "Empty"
     ? emptyConsumerGroup(assignsAtOnce(op.rules) ? 0 : 1)
@@ -71,12 +76,12 @@ function newGroupFor(
 }
 
 /** Unlike in a classic group, the newcomer loses if another member of KIP-848 still has its instance id. */
-function joiningMember(
-  op: Operation,
-  group: ConsumerGroup,
+function admitJoiningMember(
+  op: GroupOperation,
+  group: ConsumerGroupMetadata,
   request: ConsumerGroupHeartbeat,
 ): ConsumerMember | GroupError {
-  const holder = staticMember(group.members, request)
+  const holder = findStaticMember(group.members, request)
   if (holder?.protocols === null && holder.epoch !== -2 && !acceptsRepeatedJoin(op.rules, holder, request))
     return "UNRELEASED_INSTANCE_ID"
   return admit(group, { ...request, memberId: request.memberId || op.newMemberId })

@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { heartbeat, join, newCoordinator, profile } from "../../../../test/group-coordinator.ts"
 import { upTo } from "../../up-to.ts"
 import { replayRecord } from "./records.ts"
-import type { GroupAnswer, GroupInput } from "./requests.ts"
+import type { AddressedGroupResponse, GroupInput } from "./requests.ts"
 
 test("a classic group passes metadata on unread, and a move forgets its rebalance", () => {
   const { ask, log } = newCoordinator()
@@ -43,7 +43,7 @@ test("any number of members of KIP-848 share any number of partitions evenly, an
   const property = fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 100 }), (members, count) => {
     const partitions = upTo(count).map((number) => `t-${number - 1}`)
     const coordinator = newCoordinator({}, partitions)
-    let last: (GroupAnswer | undefined)[] = upTo(members).map(() => undefined)
+    let last: (AddressedGroupResponse | undefined)[] = upTo(members).map(() => undefined)
     for (const _ of upTo(4))
       last = last.map((one, at) => coordinator.ask("", heartbeat(`m${at}`, one?.generation ?? 0, one?.partitions))[0])
     expect(last.flatMap((one) => one?.partitions).sort()).toEqual(partitions.toSorted())

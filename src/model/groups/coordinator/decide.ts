@@ -1,67 +1,70 @@
 import { sameData } from "../../../engine/data.ts"
 import { consumerGroupHeartbeat } from "./consumer-heartbeat.ts"
 import { deleteGroup, deleteOffsets, deleteTopicOffsets, writeTombstones } from "./deletion.ts"
-import type { Group } from "./group.ts"
+import type { GroupMetadata } from "./group.ts"
 import { isFromAbsentMember } from "./group.variants.ts"
 import { joinClassicGroup } from "./join-group.ts"
 import { heartbeatToConsumerGroup, joinConsumerGroup, syncConsumerGroup } from "./mixed-group.ts"
 import { commitOffsets, fetchOffsets } from "./offsets.ts"
-import { answerTo, type GroupContext, type Operation, type Reply, writeGroup } from "./operation.ts"
-import { entryOf, type GroupEntry, type GroupRecord, type Groups, withRecord } from "./records.ts"
+import { addressResponse, type GroupContext, type GroupOperation, type GroupReply, writeGroup } from "./operation.ts"
+import { entryOf, type GroupEntry, type GroupRecord, type GroupsById, withRecord } from "./records.ts"
 import { removeMembers } from "./removal.ts"
-import type { GroupAnswer, GroupInput, Stored } from "./requests.ts"
+import type { AddressedGroupResponse, GroupInput, PostCommitInput } from "./requests.ts"
 import { storeMatches } from "./subscription.ts"
-import { afterStoring, heartbeatToClassicGroup, syncClassicGroup } from "./sync-group.ts"
+import { completeStoredWrite, heartbeatToClassicGroup, syncClassicGroup } from "./sync-group.ts"
 import { expire } from "./timers.ts"
 
 export interface GroupDecision<C = number> {
-  readonly groups: Groups<C>
+  readonly groups: GroupsById<C>
   readonly records: readonly GroupRecord<C>[]
   /** To send at once. */
-  readonly answers: readonly GroupAnswer<C>[]
+  readonly responses: readonly AddressedGroupResponse<C>[]
   /** For the moment when all records so far are committed: responses to send, and inputs to decide. */
-  readonly deferred: readonly (GroupAnswer<C> | Stored)[]
+  readonly deferred: readonly (AddressedGroupResponse<C> | PostCommitInput)[]
 }
 
 /** The group coordinator as a pure function of its state and one request or timeout (GroupMetadataManager). */
-export function decide<C = number>(context: GroupContext, groups: Groups<C>, input: GroupInput<C>): GroupDecision<C>
+export function decide<C = number>(context: GroupContext, groups: GroupsById<C>, input: GroupInput<C>): GroupDecision<C>
 export function decide(
   context: GroupContext,
-  groups: Groups<unknown>,
+  groups: GroupsById<unknown>,
   input: GroupInput<unknown>,
 ): GroupDecision<unknown> {
-  const { groupId, ticket } = context
+  const { groupId, connectionId } = context
   const before = entryOf(groups, groupId)
-  const copy = before.group && ({ ...before.group, members: before.group.members.map((one) => ({ ...one })) } as Group)
-  const op: Operation = { ...context, group: copy, records: [], answers: [], deferred: [] }
+  const copy =
+    before.group && ({ ...before.group, members: before.group.members.map((one) => ({ ...one })) } as GroupMetadata)
+  const op: GroupOperation = { ...context, group: copy, records: [], responses: [], deferred: [] }
   const reply = handle(op, input, before)
-  const { records, answers, deferred } = op
+  const { records, responses, deferred } = op
   // An error is an exception in Kafka. It does not wait for the log, and leaves a KIP-848 group as it was.
   const isError = typeof reply === "string" && reply !== "NONE"
   const group = isError && op.group?.type === "consumer" ? before.group : op.group
   if (reply !== null) {
-    if (acknowledgesEarly(op, input) || isError) answers.push(answerTo(ticket, reply))
-    else deferred.push(answerTo(ticket, reply))
+    if (acknowledgesEarly(op, input) || isError) responses.push(addressResponse(connectionId, reply))
+    else deferred.push(addressResponse(connectionId, reply))
   }
-  if (records.length === 0 && sameData(group, before.group)) return { groups, records, answers, deferred }
+  if (records.length === 0 && sameData(group, before.group)) return { groups, records, responses, deferred }
   if (group?.type === "consumer" && !sameData(group, before.group)) writeGroup(op, group)
   const after = { ...records.reduce(withRecord<unknown>, before), group }
-  return { groups: { ...groups, [groupId]: after }, records, answers, deferred }
+  return { groups: { ...groups, [groupId]: after }, records, responses, deferred }
 }
 
-function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unknown>): Reply {
+function handle(op: GroupOperation, input: GroupInput<unknown>, entry: GroupEntry<unknown>): GroupReply {
   const { group } = op
-  const modern = group?.type === "consumer" && group.members.length > 0 ? group : null
+  const consumerGroup = group?.type === "consumer" && group.members.length > 0 ? group : null
   const classic = group?.type === "classic" ? group : null
   if (isFromAbsentMember(group, input)) return "UNKNOWN_MEMBER_ID"
   switch (input.kind) {
     case "JoinGroup":
-      return modern ? joinConsumerGroup(op, modern, input) : atOnce(op, joinClassicGroup(op, input))
+      return consumerGroup
+        ? joinConsumerGroup(op, consumerGroup, input)
+        : respondAtOnce(op, joinClassicGroup(op, input))
     case "SyncGroup":
-      if (modern) return syncConsumerGroup(op, modern, input)
-      return classic ? atOnce(op, syncClassicGroup(op, classic, input)) : "UNKNOWN_MEMBER_ID"
+      if (consumerGroup) return syncConsumerGroup(op, consumerGroup, input)
+      return classic ? respondAtOnce(op, syncClassicGroup(op, classic, input)) : "UNKNOWN_MEMBER_ID"
     case "Heartbeat":
-      if (modern) return heartbeatToConsumerGroup(op, modern, input)
+      if (consumerGroup) return heartbeatToConsumerGroup(op, consumerGroup, input)
       return classic ? heartbeatToClassicGroup(classic, input) : "UNKNOWN_MEMBER_ID"
     case "LeaveGroup":
       return removeMembers(op, [input])[0] ?? null
@@ -86,19 +89,19 @@ function handle(op: Operation, input: GroupInput<unknown>, entry: GroupEntry<unk
       expire(op, input)
       return null
     case "PatternResolved":
-      if (modern) storeMatches(op, modern, input)
+      if (consumerGroup) storeMatches(op, consumerGroup, input)
       return null
     default:
-      if (classic) afterStoring(op, classic, input)
+      if (classic) completeStoredWrite(op, classic, input)
       return null
   }
 }
 
-function atOnce(op: Operation, reply: Reply): null {
-  if (reply !== null) op.answers.push(answerTo(op.ticket, reply))
+function respondAtOnce(op: GroupOperation, reply: GroupReply): null {
+  if (reply !== null) op.responses.push(addressResponse(op.connectionId, reply))
   return null
 }
 
 /** A mutant: a commit is acknowledged before it is replicated. */
-const acknowledgesEarly = ({ rules }: Operation, { kind }: GroupInput<unknown>): boolean =>
+const acknowledgesEarly = ({ rules }: GroupOperation, { kind }: GroupInput<unknown>): boolean =>
   kind === "OffsetCommit" && rules.commitAnswer === "atOnce"

@@ -2,22 +2,22 @@ import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
 import { type OffsetStore, storedIn } from "../../transactions/group/offset-store.ts"
 import {
-  type ClassicGroup,
-  type ConsumerGroup,
+  type ClassicGroupMetadata,
+  type ConsumerGroupMetadata,
   deletedTopic,
-  type Group,
+  type GroupMetadata,
   groupState,
-  type Held,
+  type HeldPartitions,
   metadataOf,
 } from "./group.ts"
 import { endsWithLastOffset } from "./old-coordinator.variants.ts"
-import type { ConsumerCodec, Operation, Reply } from "./operation.ts"
+import type { ConsumerCodec, GroupOperation, GroupReply } from "./operation.ts"
 import type { TopicsDeleted } from "./requests.ts"
 import { subscribedTopics } from "./subscription.ts"
 
 /** Writes a tombstone for each committed or pending offset of the chosen partitions. */
 export function writeTombstones(
-  op: Operation,
+  op: GroupOperation,
   store: OffsetStore<unknown>,
   isChosen: (partition: PartitionName) => boolean,
 ): void {
@@ -26,7 +26,7 @@ export function writeTombstones(
 }
 
 /** Only a group without members can be deleted. Its offsets go with it (GroupCoordinatorShard.deleteGroups). */
-export function deleteGroup(op: Operation, store: OffsetStore<unknown>): Reply {
+export function deleteGroup(op: GroupOperation, store: OffsetStore<unknown>): GroupReply {
   if (op.group === null) return "GROUP_ID_NOT_FOUND"
   if (groupState(op.group) !== "Empty") return "NON_EMPTY_GROUP"
   writeTombstones(op, store, () => true)
@@ -36,7 +36,7 @@ export function deleteGroup(op: Operation, store: OffsetStore<unknown>): Reply {
 }
 
 function deleteChosen(
-  op: Operation,
+  op: GroupOperation,
   store: OffsetStore<unknown>,
   isChosen: (partition: PartitionName) => boolean,
 ): void {
@@ -45,7 +45,11 @@ function deleteChosen(
 }
 
 /** The offsets of a topic stay while a member subscribes to it (OffsetMetadataManager.deleteOffsets). */
-export function deleteOffsets(op: Operation, store: OffsetStore<unknown>, asked: readonly PartitionName[]): Reply {
+export function deleteOffsets(
+  op: GroupOperation,
+  store: OffsetStore<unknown>,
+  asked: readonly PartitionName[],
+): GroupReply {
   const { group } = op
   if (group === null) return "GROUP_ID_NOT_FOUND"
   if (group.type === "classic" && group.state !== "Empty" && group.protocolType !== "consumer") return "NON_EMPTY_GROUP"
@@ -56,20 +60,23 @@ export function deleteOffsets(op: Operation, store: OffsetStore<unknown>, asked:
 }
 
 /** No offset expires while a classic group rebalances, because its topics are not known then (offsetExpirationCondition). */
-export function mayExpire(codec: ConsumerCodec, group: Group, partition: PartitionName): boolean {
+export function mayExpire(codec: ConsumerCodec, group: GroupMetadata, partition: PartitionName): boolean {
   if (group.type === "classic" && group.state !== "Empty" && group.state !== "Stable") return false
   return topicsInUse(codec, group)?.includes(topicOf(partition)) === false
 }
 
 /** Null stands for all topics. */
-function topicsInUse(codec: ConsumerCodec, group: Group): readonly TopicName[] | null {
+function topicsInUse(codec: ConsumerCodec, group: GroupMetadata): readonly TopicName[] | null {
   if (group.type === "consumer") return group.members.flatMap(subscribedTopics)
   if (group.state === "Empty") return []
   return group.topics === undefined ? readTopics(codec, group) : group.topics
 }
 
 /** ClassicGroup.computeSubscribedTopics. */
-function readTopics(codec: ConsumerCodec, { members, protocolName }: ClassicGroup): readonly TopicName[] | null {
+function readTopics(
+  codec: ConsumerCodec,
+  { members, protocolName }: ClassicGroupMetadata,
+): readonly TopicName[] | null {
   const all = members.map((one) => codec.subscriptionOf(metadataOf(one, protocolName), 0))
   return protocolName !== null && all.every((one) => one !== null)
     ? [...new Set(all.flatMap(({ topics }) => topics))]
@@ -77,25 +84,25 @@ function readTopics(codec: ConsumerCodec, { members, protocolName }: ClassicGrou
 }
 
 /** The topics of a generation stay in use during the next rebalance. A search deletes no offsets, so its states do without them. */
-export function noteSubscribedTopics(op: Operation, group: ClassicGroup): void {
+export function noteSubscribedTopics(op: GroupOperation, group: ClassicGroupMetadata): void {
   if (group.members[0]?.profile) group.topics = readTopics(op.codec, group)
   else delete group.topics
 }
 
 /** Offsets end with their topic, so a new topic of that name starts without any (OffsetMetadataManager.onPartitionsDeleted). */
-export function deleteTopicOffsets(op: Operation, store: OffsetStore<unknown>, input: TopicsDeleted): Reply {
+export function deleteTopicOffsets(op: GroupOperation, store: OffsetStore<unknown>, input: TopicsDeleted): GroupReply {
   deleteChosen(op, store, (one) => input.topics.includes(topicOf(one)))
   if (op.group?.type === "consumer") markDeleted(op.group, input)
   return null
 }
 
 /** Members must revoke the deleted partitions, even if a new topic has taken their names. */
-function markDeleted(group: ConsumerGroup, { topics, ids }: TopicsDeleted): void {
+function markDeleted(group: ConsumerGroupMetadata, { topics, ids }: TopicsDeleted): void {
   function mark(one: PartitionName): PartitionName {
     const at = topics.indexOf(topicOf(one))
     return at < 0 ? one : partitionName(deletedTopic(ids?.[at] ?? 0), indexOf(one))
   }
-  const markHeld = (held: Held): Held =>
+  const markHeld = (held: HeldPartitions): HeldPartitions =>
     Object.fromEntries(Object.entries(held).map(([one, epoch]) => [mark(one), epoch]))
   group.partitions = group.partitions.map(mark)
   for (const member of group.members) {

@@ -2,22 +2,22 @@ import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import { type FixNotes, fixNotesOf, isKnownOnlyFromLog } from "./group.variants.ts"
 
 /** Names the connection of a request, so that its response can come later. The caller makes it up. */
-export type Ticket = string
+export type ConnectionId = string
 
 /** An assignor that a classic member offers. The coordinator reads `metadata` only to migrate a group. */
-export interface Protocol {
+export interface MemberProtocol {
   readonly name: string
   readonly metadata: string
 }
 
-export interface Identity extends FixNotes {
+export interface MemberIdentity extends FixNotes {
   memberId: string
   /** `group.instance.id`. Null in a dynamic member. */
   instanceId: string | null
 }
 
 /** What a real client has said about itself. It is stored with its member, and goes with it. The consumers of a search have none. */
-export interface Profile {
+export interface MemberProfile {
   readonly clientId: string
   readonly clientHost: string
   readonly sessionMs: number
@@ -28,22 +28,22 @@ export interface Profile {
   readonly assignor?: string
 }
 
-export interface Member extends Identity {
-  profile?: Profile
+export interface BaseMember extends MemberIdentity {
+  profile?: MemberProfile
 }
 
-export interface ClassicMember extends Member {
-  protocols: readonly Protocol[]
+export interface ClassicMember extends BaseMember {
+  protocols: readonly MemberProtocol[]
   /** What the leader gave it. Empty if nothing. */
   assignment: string
   /** The requests that the coordinator holds. While there is one, the session does not expire. */
-  awaitingJoin: Ticket | null
-  awaitingSync: Ticket | null
+  awaitingJoin: ConnectionId | null
+  awaitingSync: ConnectionId | null
   /** Only with `downgradeEpochs: kept`: it stands for the generation until the next one begins. */
   epoch?: number
 }
 
-export interface ClassicGroup {
+export interface ClassicGroupMetadata {
   readonly type: "classic"
   state: "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable"
   generation: number
@@ -67,9 +67,9 @@ export interface ClassicGroup {
 }
 
 /** Partitions, each with the member epoch in which it was assigned. */
-export type Held = Readonly<Record<PartitionName, number>>
+export type HeldPartitions = Readonly<Record<PartitionName, number>>
 
-export interface ConsumerMember extends Member {
+export interface ConsumerMember extends BaseMember {
   /** At most the group's `assignmentEpoch`. It is −2 while a static member is away. */
   epoch: number
   previousEpoch: number
@@ -79,14 +79,14 @@ export interface ConsumerMember extends Member {
   pattern?: { readonly regex: string; readonly topics: readonly TopicName[] | null }
   target: readonly PartitionName[]
   /** No other member has a partition of these two. */
-  assigned: Held
-  revoking: Held
+  assigned: HeldPartitions
+  revoking: HeldPartitions
   /** Null unless the member speaks the classic protocol. */
-  protocols: readonly Protocol[] | null
+  protocols: readonly MemberProtocol[] | null
 }
 
 /** A group of KIP-848. All of it is written to the log. */
-export interface ConsumerGroup {
+export interface ConsumerGroupMetadata {
   readonly type: "consumer"
   groupEpoch: number
   /** The group epoch for which the members' targets were computed. */
@@ -96,10 +96,10 @@ export interface ConsumerGroup {
   members: ConsumerMember[]
 }
 
-export type Group = ClassicGroup | ConsumerGroup
-export type Offsets = Readonly<Record<PartitionName, number>>
+export type GroupMetadata = ClassicGroupMetadata | ConsumerGroupMetadata
+export type OffsetsByPartition = Readonly<Record<PartitionName, number>>
 
-export const emptyClassicGroup = (): ClassicGroup => ({
+export const emptyClassicGroup = (): ClassicGroupMetadata => ({
   type: "classic",
   state: "Empty",
   generation: 0,
@@ -111,7 +111,7 @@ export const emptyClassicGroup = (): ClassicGroup => ({
   pendingSync: [],
 })
 
-export const emptyConsumerGroup = (epoch: number): ConsumerGroup => ({
+export const emptyConsumerGroup = (epoch: number): ConsumerGroupMetadata => ({
   type: "consumer",
   groupEpoch: epoch,
   assignmentEpoch: epoch,
@@ -119,14 +119,18 @@ export const emptyConsumerGroup = (epoch: number): ConsumerGroup => ({
   members: [],
 })
 
-const memberIn = (from: Member): Member => ({
+const memberIn = (from: BaseMember): BaseMember => ({
   ...(from.profile && { profile: from.profile }),
   ...fixNotesOf(from),
   memberId: from.memberId,
   instanceId: from.instanceId,
 })
 
-export const newClassicMember = (from: Member, protocols: readonly Protocol[], assignment = ""): ClassicMember => ({
+export const newClassicMember = (
+  from: BaseMember,
+  protocols: readonly MemberProtocol[],
+  assignment = "",
+): ClassicMember => ({
   ...memberIn(from),
   protocols,
   assignment,
@@ -134,7 +138,7 @@ export const newClassicMember = (from: Member, protocols: readonly Protocol[], a
   awaitingSync: null,
 })
 
-export const newConsumerMember = (from: Member): ConsumerMember => ({
+export const newConsumerMember = (from: BaseMember): ConsumerMember => ({
   ...memberIn(from),
   epoch: 0,
   previousEpoch: -1,
@@ -150,33 +154,40 @@ export const newConsumerMember = (from: Member): ConsumerMember => ({
 export const deletedTopic = (topicId: number): TopicName => `#${topicId}`
 export const isOfDeletedTopic = (partition: PartitionName): boolean => partition.startsWith("#")
 
-export const partitionsIn = (held: Held): PartitionName[] => Object.keys(held).sort()
-export const heldSince = (epoch: number, partitions: readonly PartitionName[]): Held =>
+export const partitionsIn = (held: HeldPartitions): PartitionName[] => Object.keys(held).sort()
+export const heldSince = (epoch: number, partitions: readonly PartitionName[]): HeldPartitions =>
   Object.fromEntries(partitions.map((partition) => [partition, epoch]))
 
 /** A member holds a partition until it has reported the revocation. */
 export const heldBy = ({ assigned, revoking }: ConsumerMember): PartitionName[] =>
   partitionsIn({ ...assigned, ...revoking })
 
-export const isHeldByOther = ({ members }: ConsumerGroup, member: ConsumerMember, partition: PartitionName): boolean =>
-  members.some((one) => one !== member && (partition in one.assigned || partition in one.revoking))
+export const isHeldByOther = (
+  { members }: ConsumerGroupMetadata,
+  member: ConsumerMember,
+  partition: PartitionName,
+): boolean => members.some((one) => one !== member && (partition in one.assigned || partition in one.revoking))
 
-export const staticMember = <M extends Identity>(members: readonly M[], { instanceId }: Identity): M | undefined =>
-  instanceId === null ? undefined : members.find((one) => one.instanceId === instanceId)
+export const findStaticMember = <M extends MemberIdentity>(
+  members: readonly M[],
+  { instanceId }: MemberIdentity,
+): M | undefined => (instanceId === null ? undefined : members.find((one) => one.instanceId === instanceId))
 
 /** The member that a request comes from, or the error for it (ClassicGroup.validateMember). */
-export function validateMember<M extends Identity>(
+export function validateMember<M extends MemberIdentity>(
   members: readonly M[],
-  from: Identity,
+  from: MemberIdentity,
 ): M | "UNKNOWN_MEMBER_ID" | "FENCED_INSTANCE_ID" {
   const member =
-    from.instanceId === null ? members.find(({ memberId }) => memberId === from.memberId) : staticMember(members, from)
+    from.instanceId === null
+      ? members.find(({ memberId }) => memberId === from.memberId)
+      : findStaticMember(members, from)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
   if (member.memberId === from.memberId) return member
   return isKnownOnlyFromLog(member) ? "UNKNOWN_MEMBER_ID" : "FENCED_INSTANCE_ID"
 }
 
-export const isSupported = (members: readonly Pick<ConsumerMember, "protocols">[], { name }: Protocol): boolean =>
+export const isSupported = (members: readonly Pick<ConsumerMember, "protocols">[], { name }: MemberProtocol): boolean =>
   members.every(({ protocols }) => protocols?.some((one) => one.name === name) ?? true)
 
 /** Each member votes for its first assignor among those that all have (ClassicGroup.selectProtocol). */
@@ -187,14 +198,14 @@ export function selectProtocol(members: readonly ClassicMember[]): string | null
 }
 
 /** The rebalance timeout of a group is the largest one of its members. */
-export const rebalanceMsOf = ({ members }: ClassicGroup): number =>
+export const rebalanceMsOf = ({ members }: ClassicGroupMetadata): number =>
   Math.max(0, ...members.map(({ profile }) => profile?.rebalanceMs ?? 0))
 
 export const metadataOf = ({ protocols }: ClassicMember, protocolName: string | null): string =>
   (protocols.find(({ name }) => name === protocolName) ?? protocols[0])?.metadata ?? ""
 
 /** The state that an administrator sees (ConsumerGroup.maybeUpdateGroupState). */
-export function groupState(group: Group): ClassicGroup["state"] | "Assigning" | "Reconciling" {
+export function groupState(group: GroupMetadata): ClassicGroupMetadata["state"] | "Assigning" | "Reconciling" {
   if (group.type === "classic") return group.state
   if (group.members.length === 0) return "Empty"
   if (group.groupEpoch > group.assignmentEpoch) return "Assigning"

@@ -1,5 +1,5 @@
 import type { CoordinatorRules } from "./behaviour.ts"
-import type { ClassicGroup, ClassicMember, Group, Identity } from "./group.ts"
+import type { ClassicGroupMetadata, ClassicMember, GroupMetadata, MemberIdentity } from "./group.ts"
 import type { GroupInput } from "./requests.ts"
 
 /** What unreleased fixes remember about a member. With the rules of a release, a member has none of it. */
@@ -17,17 +17,18 @@ export const fixNotesOf = ({ storedId, absentId }: FixNotes): FixNotes => ({
 })
 
 /** The notes that the record of a classic group adds to a member. */
-export const storedFixNotes = (rules: CoordinatorRules, { memberId, instanceId }: Identity): FixNotes =>
+export const storedFixNotes = (rules: CoordinatorRules, { memberId, instanceId }: MemberIdentity): FixNotes =>
   instanceId !== null && rules.unwrittenSuccessor === "rejoins" ? { storedId: memberId } : {}
 
 /** An unreleased fix: a member that is known only from the log fences nobody, because its successor may be unwritten. */
-export const isKnownOnlyFromLog = ({ memberId, storedId }: Identity): boolean => storedId === memberId
+export const isKnownOnlyFromLog = ({ memberId, storedId }: MemberIdentity): boolean => storedId === memberId
 
 /** The group's generation. Only with `downgradeEpochs: kept` does a member have its own, until the next one begins. */
-export const generationOf = (group: ClassicGroup, member: ClassicMember): number => member.epoch ?? group.generation
+export const generationOf = (group: ClassicGroupMetadata, member: ClassicMember): number =>
+  member.epoch ?? group.generation
 
 /** A new generation ends the epochs from a downgrade, and the fix of `absent-claimant` notes who has missed it. */
-export function updateFixNotes(rules: CoordinatorRules, { members }: ClassicGroup): void {
+export function updateFixNotes(rules: CoordinatorRules, { members }: ClassicGroupMetadata): void {
   for (const member of members) {
     delete member.epoch
     if (member.awaitingJoin === null && rules.absentMember === "refused") member.absentId = member.memberId
@@ -35,6 +36,6 @@ export function updateFixNotes(rules: CoordinatorRules, { members }: ClassicGrou
 }
 
 /** The fix of `absent-claimant`: a static member that has missed a generation needs a new id. */
-export const isFromAbsentMember = (group: Group | null, input: GroupInput<unknown>): boolean =>
+export const isFromAbsentMember = (group: GroupMetadata | null, input: GroupInput<unknown>): boolean =>
   (input.kind === "JoinGroup" || input.kind === "SyncGroup") &&
   (group?.members.some(({ memberId, absentId }) => memberId === input.memberId && absentId === memberId) ?? false)

@@ -8,23 +8,23 @@ import {
   rebalancesAtReturn,
 } from "./classic.variants.ts"
 import {
-  type ClassicGroup,
+  type ClassicGroupMetadata,
   type ClassicMember,
   emptyClassicGroup,
+  findStaticMember,
   isSupported,
   newClassicMember,
   selectProtocol,
-  staticMember,
   validateMember,
 } from "./group.ts"
-import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
-import { joinResponse, noteNewMember, rebalance, removeFromClassic, removePendingIds } from "./rebalance.ts"
-import { asWritten } from "./records.ts"
+import { type GroupOperation, type GroupReply, release, writeGroup } from "./operation.ts"
+import { buildJoinResponse, noteNewMember, rebalance, removeFromClassic, removePendingIds } from "./rebalance.ts"
+import { toStoredGroup } from "./records.ts"
 import type { JoinGroup } from "./requests.ts"
 import { isBefore } from "./requests.ts"
 
 /** JoinGroup for a classic group. An empty group of KIP-848 becomes one (classicGroupJoinToClassicGroup). */
-export function joinClassicGroup(op: Operation, request: JoinGroup): Reply {
+export function joinClassicGroup(op: GroupOperation, request: JoinGroup): GroupReply {
   if (op.group?.type !== "classic") {
     if (request.memberId !== "") return "UNKNOWN_MEMBER_ID"
     op.group = emptyClassicGroup()
@@ -46,30 +46,34 @@ export function joinClassicGroup(op: Operation, request: JoinGroup): Reply {
   if (typeof member === "string") return member
   const isRepeated =
     group.state === "CompletingRebalance" || (group.state === "Stable" && member.memberId !== group.leader)
-  if (isRepeated && sameData(member.protocols, request.protocols)) return joinResponse(group, member)
+  if (isRepeated && sameData(member.protocols, request.protocols)) return buildJoinResponse(group, member)
   holdJoin(op, member, request)
   rebalance(op, group)
   return null
 }
 
 /** A member that joins again brings new metadata and timeouts, but keeps its first client id and host (ClassicGroup.updateMember). */
-function holdJoin(op: Operation, member: ClassicMember, { memberId, protocols, profile }: JoinGroup): void {
-  Object.assign(member, { memberId, protocols, awaitingJoin: op.ticket })
+function holdJoin(op: GroupOperation, member: ClassicMember, { memberId, protocols, profile }: JoinGroup): void {
+  Object.assign(member, { memberId, protocols, awaitingJoin: op.connectionId })
   if (profile === undefined) return
   const { clientId, clientHost } = member.profile ?? profile
   member.profile = { ...profile, clientId, clientHost }
 }
 
 /** While a rebalance is prepared, only those count who have joined (acceptJoiningMember). */
-function hasRoom({ rules }: Operation, { state, members }: ClassicGroup, { memberId }: JoinGroup): boolean {
+function hasRoom(
+  { rules }: GroupOperation,
+  { state, members }: ClassicGroupMetadata,
+  { memberId }: JoinGroup,
+): boolean {
   const counted = members.filter(({ awaitingJoin }) => state !== "PreparingRebalance" || awaitingJoin !== null)
   return (
     counted.length < (rules.maxSize ?? Number.POSITIVE_INFINITY) || counted.some((one) => one.memberId === memberId)
   )
 }
 
-function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup): Reply {
-  const predecessor = staticMember(group.members, request)
+function joinAsNewcomer(op: GroupOperation, group: ClassicGroupMetadata, request: JoinGroup): GroupReply {
+  const predecessor = findStaticMember(group.members, request)
   if (predecessor !== undefined && !keepsPredecessor(op.rules)) return replaceMember(op, group, predecessor, request)
   if (request.instanceId !== null || isBefore(4, request) || admitsWithoutId(op.rules))
     return addMember(op, group, request)
@@ -79,18 +83,23 @@ function joinAsNewcomer(op: Operation, group: ClassicGroup, request: JoinGroup):
   return { error: "MEMBER_ID_REQUIRED", memberId: request.memberId }
 }
 
-function addMember(op: Operation, group: ClassicGroup, request: JoinGroup): null {
+function addMember(op: GroupOperation, group: ClassicGroupMetadata, request: JoinGroup): null {
   const isOverlooked = overlooksPendingMember(op.rules, group, request.memberId)
   removePendingIds(group, [request.memberId])
   if (request.profile) noteNewMember(op, group)
-  group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.ticket })
+  group.members.push({ ...newClassicMember(request, request.protocols), awaitingJoin: op.connectionId })
   group.protocolType = request.protocolType
   if (!isOverlooked) rebalance(op, group)
   return null
 }
 
 /** A static member returns under a new id. A stable group continues without a rebalance (updateStaticMemberThenRebalanceOrCompleteJoin). */
-function replaceMember(op: Operation, group: ClassicGroup, member: ClassicMember, request: JoinGroup): Reply {
+function replaceMember(
+  op: GroupOperation,
+  group: ClassicGroupMetadata,
+  member: ClassicMember,
+  request: JoinGroup,
+): GroupReply {
   const old = { ...member }
   const { memberId } = request
   release(op, member, "awaitingJoin", "FENCED_INSTANCE_ID")
@@ -100,9 +109,10 @@ function replaceMember(op: Operation, group: ClassicGroup, member: ClassicMember
   holdJoin(op, member, request)
   const staysStable = group.state === "Stable" && selectProtocol(group.members) === group.protocolName
   if (staysStable && !rebalancesAtReturn(op, group, old, member)) {
-    writeGroup(op, asWritten(op.rules, group))
+    writeGroup(op, toStoredGroup(op.rules, group))
     op.deferred.push({ kind: "ReplacementStored", memberId, ...(isBefore(9, request) && { oldLeader: old.memberId }) })
-  } else if (admitsWhileCompleting(op.rules, group)) release(op, member, "awaitingJoin", joinResponse(group, member))
+  } else if (admitsWhileCompleting(op.rules, group))
+    release(op, member, "awaitingJoin", buildJoinResponse(group, member))
   else rebalance(op, group)
   return null
 }

@@ -2,13 +2,13 @@ import type { PartitionName } from "../../broker/ids.ts"
 import { topicOf } from "../../broker/names.ts"
 import { noteSubscribedTopics } from "./deletion.ts"
 import {
-  type ClassicGroup,
+  type BaseMember,
+  type ClassicGroupMetadata,
   type ClassicMember,
-  type ConsumerGroup,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
   emptyClassicGroup,
   heldSince,
-  type Member,
   metadataOf,
   newClassicMember,
   newConsumerMember,
@@ -22,14 +22,14 @@ import {
   storedRebalance,
   upgradesWithoutAssignor,
 } from "./migration.variants.ts"
-import { type Operation, release, writeGroup } from "./operation.ts"
+import { type GroupOperation, release, writeGroup } from "./operation.ts"
 import { rebalance } from "./rebalance.ts"
-import { asWritten } from "./records.ts"
+import { toStoredGroup } from "./records.ts"
 import type { GroupError } from "./requests.ts"
 import { subscribedPartitions } from "./subscription.ts"
 
 /** Converts a classic group in any phase. Each member is taken to have just its stored assignment (ConsumerGroup.fromClassicGroup). */
-export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | GroupError {
+export function upgrade(op: GroupOperation, classic: ClassicGroupMetadata): ConsumerGroupMetadata | GroupError {
   const { rules } = op
   const { generation, protocolName } = classic
   if (classic.protocolType !== "consumer") return "GROUP_ID_NOT_FOUND"
@@ -40,10 +40,10 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
   // Kafka reads each subscription under the group's assignor. During a rebalance there may be none, or a member may lack it.
   const hasAssignor = classic.members.every(({ protocols }) => protocols.some(({ name }) => name === protocolName))
   if (!hasAssignor && !upgradesWithoutAssignor(rules)) return "UNKNOWN_SERVER_ERROR"
-  const members = classic.members.flatMap((member) => upgradedMember(op, classic, member) ?? [])
+  const members = classic.members.flatMap((member) => upgradeMember(op, classic, member) ?? [])
   if (members.length < classic.members.length) return "GROUP_ID_NOT_FOUND"
   const partitions = subscribedPartitions(op, members)
-  const group: ConsumerGroup = {
+  const group: ConsumerGroupMetadata = {
     type: "consumer",
     groupEpoch: generation,
     assignmentEpoch: generation,
@@ -56,11 +56,15 @@ export function upgrade(op: Operation, classic: ClassicGroup): ConsumerGroup | G
 }
 
 /** Null if its metadata or its assignment is not that of a plain consumer. */
-function upgradedMember(op: Operation, classic: ClassicGroup, member: ClassicMember): ConsumerMember | null {
+function upgradeMember(
+  op: GroupOperation,
+  classic: ClassicGroupMetadata,
+  member: ClassicMember,
+): ConsumerMember | null {
   const subscription = op.codec.subscriptionOf(metadataOf(member, classic.protocolName))
   const assigned = op.codec.partitionsOf(member.assignment)
   if (subscription === null || assigned === null) return null
-  const target = ofExistingTopics(op, assigned)
+  const target = filterExistingTopics(op, assigned)
   const epoch = generationOf(classic, member)
   return {
     ...newConsumerMember(withRack(member, subscription.rackId)),
@@ -74,36 +78,39 @@ function upgradedMember(op: Operation, classic: ClassicGroup, member: ClassicMem
 }
 
 /** A classic member names its rack in its subscription. */
-export const withRack = (member: Member, rackId?: string | null): Member =>
+export const withRack = (member: BaseMember, rackId?: string | null): BaseMember =>
   member.profile && rackId ? { ...member, profile: { ...member.profile, rackId } } : member
 
 /** One protocol knows topics by id and the other by name, so only those that exist can be translated. */
-export function ofExistingTopics(op: Operation, partitions: readonly PartitionName[]): readonly PartitionName[] {
+export function filterExistingTopics(
+  op: GroupOperation,
+  partitions: readonly PartitionName[],
+): readonly PartitionName[] {
   const topics = new Set(op.partitions.map(topicOf))
   return partitions.filter((one) => topics.has(topicOf(one)))
 }
 
 /** A classic group stores neither a rack nor a server assignor. */
-function downgradedMember(op: Operation, from: ConsumerMember): ClassicMember {
-  const assignment = op.codec.assignmentOf(ofExistingTopics(op, from.target), from.protocols?.[0]?.metadata)
+function downgradeMember(op: GroupOperation, from: ConsumerMember): ClassicMember {
+  const assignment = op.codec.assignmentOf(filterExistingTopics(op, from.target), from.protocols?.[0]?.metadata)
   const member = newClassicMember(from, from.protocols ?? [], assignment)
   if (from.profile === undefined) return member
   const { rackId, assignor, ...profile } = from.profile
   return { ...member, profile }
 }
 
-export const hasOnlyClassicMembers = ({ members }: ConsumerGroup): boolean =>
+export const hasOnlyClassicMembers = ({ members }: ConsumerGroupMetadata): boolean =>
   members.length > 0 && members.every(({ protocols }) => protocols !== null)
 
 /** Converts a group to a classic one. Each member is taken to have its target already (ClassicGroup.fromConsumerGroup). */
-export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boolean): void {
+export function downgrade(op: GroupOperation, group: ConsumerGroupMetadata, rebalances: boolean): void {
   const members = group.members.map(
     (one): ClassicMember => ({
-      ...downgradedMember(op, one),
+      ...downgradeMember(op, one),
       ...(rebalances && keptAtDowngrade(op, one)),
     }),
   )
-  const classic: ClassicGroup = {
+  const classic: ClassicGroupMetadata = {
     ...emptyClassicGroup(),
     state: "Stable",
     generation: group.groupEpoch,
@@ -114,6 +121,6 @@ export function downgrade(op: Operation, group: ConsumerGroup, rebalances: boole
   }
   op.group = classic
   noteSubscribedTopics(op, classic)
-  writeGroup(op, { ...asWritten(op.rules, classic), ...(rebalances && storedRebalance(op.rules)) })
+  writeGroup(op, { ...toStoredGroup(op.rules, classic), ...(rebalances && storedRebalance(op.rules)) })
   if (rebalances) rebalance(op, classic)
 }

@@ -2,15 +2,15 @@ import { sameData } from "../../../engine/data.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import {
-  type ClassicGroup,
+  type ClassicGroupMetadata,
   type ClassicMember,
-  type ConsumerGroup,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
   heldBy,
   heldSince,
   isHeldByOther,
 } from "./group.ts"
-import type { Operation } from "./operation.ts"
+import type { GroupOperation } from "./operation.ts"
 
 /** An unreleased fix: a classic group can be upgraded before it has chosen an assignor that all members have. */
 export const upgradesWithoutAssignor = ({ earlyUpgrade }: CoordinatorRules): boolean => earlyUpgrade === "works"
@@ -24,12 +24,12 @@ export const checksClaimant = (rules: CoordinatorRules, owned: readonly Partitio
   owned.length > 0 && rules.removedClaimant === "refused"
 
 /** An older rule: an upgrade stored no partitions, so it always led to a new target assignment. */
-export function forgetPartitions(rules: CoordinatorRules, group: ConsumerGroup): void {
+export function forgetPartitions(rules: CoordinatorRules, group: ConsumerGroupMetadata): void {
   if (rules.upgradeTarget === "computed") group.partitions = []
 }
 
 /** The fix of `upgrade-overlap`: a member must first give up what its last JoinGroup has claimed. */
-export function keepClaims({ codec, rules }: Operation, group: ConsumerGroup): void {
+export function keepClaims({ codec, rules }: GroupOperation, group: ConsumerGroupMetadata): void {
   if (rules.upgradeClaims !== "kept") return
   for (const member of group.members) {
     const owned = codec.subscriptionOf(member.protocols?.[0]?.metadata ?? "")?.owned ?? []
@@ -40,17 +40,17 @@ export function keepClaims({ codec, rules }: Operation, group: ConsumerGroup): v
 }
 
 /** An unreleased fix: until the rebalance of a downgrade ends, a member keeps its own epoch and partitions. */
-export const keptAtDowngrade = ({ rules, codec }: Operation, member: ConsumerMember): Partial<ClassicMember> =>
+export const keptAtDowngrade = ({ rules, codec }: GroupOperation, member: ConsumerMember): Partial<ClassicMember> =>
   rules.downgradeEpochs === "kept" ? { epoch: member.epoch, assignment: codec.assignmentOf(heldBy(member)) } : {}
 
 /** An unreleased fix: the record of a downgrade says that the group has to rebalance. */
-export const storedRebalance = (rules: CoordinatorRules): Partial<ClassicGroup> =>
+export const storedRebalance = (rules: CoordinatorRules): Partial<ClassicGroupMetadata> =>
   rules.downgradeRecord === "rebalancing" ? { state: "PreparingRebalance" } : {}
 
 /** Whether older rules and unreleased fixes rebalance when `member` replaces the last KIP-848 member. Null if none of them applies. */
 export function otherDowngradeRule(
   rules: CoordinatorRules,
-  group: ConsumerGroup,
+  group: ConsumerGroupMetadata,
   old: ConsumerMember,
   member: ConsumerMember,
 ): boolean | null {

@@ -1,24 +1,24 @@
 import { isBehindGroupEpoch } from "./consumer-group.variants.ts"
 import {
-  type ConsumerGroup,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
+  findStaticMember,
   isHeldByOther,
   isSupported,
   partitionsIn,
-  staticMember,
   validateMember,
 } from "./group.ts"
-import { downgrade, hasOnlyClassicMembers, ofExistingTopics, withRack } from "./migration.ts"
+import { downgrade, filterExistingTopics, hasOnlyClassicMembers, withRack } from "./migration.ts"
 import { checksClaimant, otherDowngradeRule } from "./migration.variants.ts"
-import type { Operation, Reply } from "./operation.ts"
+import type { GroupOperation, GroupReply } from "./operation.ts"
 import { admit, isFullFor, reconcile, updateTarget } from "./reconcile.ts"
-import type { GroupError, Heartbeat, JoinGroup, SyncGroup } from "./requests.ts"
+import type { ClassicHeartbeat, GroupError, JoinGroup, SyncGroup } from "./requests.ts"
 import { isBefore } from "./requests.ts"
 import { updateSubscription } from "./subscription.ts"
 import { fitsProtocol } from "./sync-group.ts"
 
 /** A classic member joins a group of KIP-848. Nobody leads, and its member epoch is its generation (classicGroupJoinToConsumerGroup). */
-export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: JoinGroup): Reply {
+export function joinConsumerGroup(op: GroupOperation, group: ConsumerGroupMetadata, request: JoinGroup): GroupReply {
   const { protocols, instanceId } = request
   const [first] = protocols
   const isNew = request.memberId === ""
@@ -32,7 +32,7 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
     return "INCONSISTENT_GROUP_PROTOCOL"
   if (isNew && instanceId === null && !isBefore(4, request)) return { error: "MEMBER_ID_REQUIRED", memberId }
   const subscription = op.codec.subscriptionOf(first.metadata)
-  const replacesModern = staticMember(group.members, request)?.protocols === null
+  const replacesKip848Member = findStaticMember(group.members, request)?.protocols === null
   const mustBeKnown = instanceId !== null || checksClaimant(op.rules, subscription?.owned ?? [])
   const member = mustBeKnown && !isNew ? validateMember(group.members, request) : admit(group, { memberId, instanceId })
   if (typeof member === "string") return member
@@ -43,7 +43,7 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
   const old = { ...member }
   member.protocols = protocols
   updateSubscription(op, group, member, { ...withRack(request, rackId), topics, regex: "" })
-  if (replacesModern && hasOnlyClassicMembers(group)) {
+  if (replacesKip848Member && hasOnlyClassicMembers(group)) {
     const isTargetOld = group.assignmentEpoch < group.groupEpoch
     const rebalances = otherDowngradeRule(op.rules, group, old, member) ?? isTargetOld
     if (!rebalances) reconcile(op, group, member, owned)
@@ -55,31 +55,38 @@ export function joinConsumerGroup(op: Operation, group: ConsumerGroup, request: 
   return { error: "NONE", memberId, generation: member.epoch, protocolName: first.name, leader: null, members: [] }
 }
 
-function classicMemberOf(group: ConsumerGroup, request: SyncGroup | Heartbeat): ConsumerMember | GroupError {
+function validateClassicMember(
+  group: ConsumerGroupMetadata,
+  request: SyncGroup | ClassicHeartbeat,
+): ConsumerMember | GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
   if (member.protocols === null) return "UNKNOWN_MEMBER_ID"
   return member.epoch === request.generation ? member : "ILLEGAL_GENERATION"
 }
 
-const isBehind = ({ rules }: Operation, group: ConsumerGroup, member: ConsumerMember): boolean =>
+const isBehind = ({ rules }: GroupOperation, group: ConsumerGroupMetadata, member: ConsumerMember): boolean =>
   member.epoch < group.assignmentEpoch || isBehindGroupEpoch(rules, group, member)
 
-export function syncConsumerGroup(op: Operation, group: ConsumerGroup, request: SyncGroup): Reply {
-  const member = classicMemberOf(group, request)
+export function syncConsumerGroup(op: GroupOperation, group: ConsumerGroupMetadata, request: SyncGroup): GroupReply {
+  const member = validateClassicMember(group, request)
   if (typeof member === "string") return member
   const [first] = member.protocols ?? []
   if (!fitsProtocol(request, "consumer", first?.name ?? null)) return "INCONSISTENT_GROUP_PROTOCOL"
   if (isBehind(op, group, member) && member.state !== "UNREVOKED_PARTITIONS") return "REBALANCE_IN_PROGRESS"
   return {
     error: "NONE",
-    assignment: op.codec.assignmentOf(ofExistingTopics(op, partitionsIn(member.assigned)), first?.metadata),
+    assignment: op.codec.assignmentOf(filterExistingTopics(op, partitionsIn(member.assigned)), first?.metadata),
   }
 }
 
 /** Only JoinGroup reconciles a classic member. So its heartbeat asks it to rejoin whenever it can get closer to its target. */
-export function heartbeatToConsumerGroup(op: Operation, group: ConsumerGroup, request: Heartbeat): Reply {
-  const member = classicMemberOf(group, request)
+export function heartbeatToConsumerGroup(
+  op: GroupOperation,
+  group: ConsumerGroupMetadata,
+  request: ClassicHeartbeat,
+): GroupReply {
+  const member = validateClassicMember(group, request)
   if (typeof member === "string") return member
   const waits =
     member.state === "UNRELEASED_PARTITIONS" && member.target.some((one) => isHeldByOther(group, member, one))

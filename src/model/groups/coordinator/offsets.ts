@@ -2,22 +2,22 @@ import type { PartitionName } from "../../broker/ids.ts"
 import { type OffsetStore, unstableIn } from "../../transactions/group/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
 import {
-  type ClassicGroup,
-  type ConsumerGroup,
+  type ClassicGroupMetadata,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
   emptyClassicGroup,
-  type Group,
+  type GroupMetadata,
   groupState,
   validateMember,
 } from "./group.ts"
 import { generationOf } from "./group.variants.ts"
 import { lacksNotFoundError } from "./old-coordinator.variants.ts"
-import type { Operation, Reply } from "./operation.ts"
-import type { GroupError, OffsetCommit, OffsetFetch } from "./requests.ts"
+import type { GroupOperation, GroupReply } from "./operation.ts"
+import type { GroupError, GroupOffsetCommit, OffsetFetch } from "./requests.ts"
 import { isBefore } from "./requests.ts"
 
 /** A commit to an unknown group creates an empty one (OffsetMetadataManager.commitOffset). */
-export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Reply {
+export function commitOffsets(op: GroupOperation, request: GroupOffsetCommit<unknown>): GroupReply {
   const error = validateCommit(op, request)
   if (error !== "NONE" && !checksNobody(op.rules)) return error
   op.group ??= emptyClassicGroup()
@@ -26,7 +26,7 @@ export function commitOffsets(op: Operation, request: OffsetCommit<unknown>): Re
 }
 
 /** A commit without a member needs an empty group, or a transaction (validateOffsetCommit). */
-function validateCommit({ group, rules }: Operation, request: OffsetCommit<unknown>): GroupError {
+function validateCommit({ group, rules }: GroupOperation, request: GroupOffsetCommit<unknown>): GroupError {
   const { generation, isTransactional, memberId, instanceId } = request
   if (generation < 0 && (group === null || groupState(group) === "Empty")) return "NONE"
   if (group === null)
@@ -37,13 +37,17 @@ function validateCommit({ group, rules }: Operation, request: OffsetCommit<unkno
 }
 
 /** OffsetCommit learned KIP-848 and its errors in version 9. */
-const isOldCommit = (request: OffsetCommit<unknown>): boolean => !request.isTransactional && isBefore(9, request)
+const isOldCommit = (request: GroupOffsetCommit<unknown>): boolean => !request.isTransactional && isBefore(9, request)
 
 const wrongEpoch = ({ protocols }: ConsumerMember): GroupError =>
   protocols === null ? "STALE_MEMBER_EPOCH" : "ILLEGAL_GENERATION"
 
 /** A member of the present generation may commit any partition. */
-function validateGeneration(rules: CoordinatorRules, group: ClassicGroup, request: OffsetCommit<unknown>): GroupError {
+function validateGeneration(
+  rules: CoordinatorRules,
+  group: ClassicGroupMetadata,
+  request: GroupOffsetCommit<unknown>,
+): GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
   if (request.generation !== generationOf(group, member) && !ignoresGeneration(rules)) return "ILLEGAL_GENERATION"
@@ -51,7 +55,11 @@ function validateGeneration(rules: CoordinatorRules, group: ClassicGroup, reques
 }
 
 /** A member with its present epoch may commit any partition. An older epoch is enough for partitions that it has held since then. */
-function validateEpoch(rules: CoordinatorRules, group: ConsumerGroup, request: OffsetCommit<unknown>): GroupError {
+function validateEpoch(
+  rules: CoordinatorRules,
+  group: ConsumerGroupMetadata,
+  request: GroupOffsetCommit<unknown>,
+): GroupError {
   const { generation: epoch, offsets } = request
   const member = group.members.find(({ memberId }) => memberId === request.memberId)
   if (member === undefined) return "UNKNOWN_MEMBER_ID"
@@ -64,7 +72,11 @@ function validateEpoch(rules: CoordinatorRules, group: ConsumerGroup, request: O
 }
 
 /** With `requireStable`, a partition with a pending offset gets no offset (OffsetMetadataManager.fetchOffsets). */
-export function fetchOffsets(group: Group | null, store: OffsetStore<unknown>, request: OffsetFetch): Reply {
+export function fetchOffsets(
+  group: GroupMetadata | null,
+  store: OffsetStore<unknown>,
+  request: OffsetFetch,
+): GroupReply {
   const { member: from, partitions, requireStable } = request
   if (group?.type === "consumer" && from !== null) {
     const member = group.members.find(({ memberId }) => memberId === from.memberId)

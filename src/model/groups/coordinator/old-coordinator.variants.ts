@@ -1,20 +1,20 @@
 import type { OffsetStore } from "../../transactions/group/offset-store.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
-import { groupState, type Identity } from "./group.ts"
-import type { Operation } from "./operation.ts"
+import { groupState, type MemberIdentity } from "./group.ts"
+import type { GroupOperation } from "./operation.ts"
 
 // Where the coordinator before Kafka 4.0 decided differently (GroupCoordinator.scala).
 
 /** It began a rebalance for each member in the list of a LeaveGroup. */
-export const removesOneByOne = ({ rules }: Operation, leaving: readonly Identity[]): boolean =>
+export const removesOneByOne = ({ rules }: GroupOperation, leaving: readonly MemberIdentity[]): boolean =>
   leaving.length > 1 && rules.isOldCoordinator === true
 
 /** A pending member that left could end a join phase, but began none. */
-export const ignoresPendingLeave = ({ rules, group }: Operation): boolean =>
+export const ignoresPendingLeave = ({ rules, group }: GroupOperation): boolean =>
   group !== null && groupState(group) !== "PreparingRebalance" && rules.isOldCoordinator === true
 
 /** An empty group outside any transaction ended when a deletion left it without offsets (cleanupGroupMetadata). */
-export const endsWithLastOffset = ({ rules, group }: Operation, { pending }: OffsetStore<unknown>): boolean =>
+export const endsWithLastOffset = ({ rules, group }: GroupOperation, { pending }: OffsetStore<unknown>): boolean =>
   group !== null && groupState(group) === "Empty" && pending.length === 0 && rules.isOldCoordinator === true
 
 /** It never gave GROUP_ID_NOT_FOUND for a commit. */

@@ -1,9 +1,9 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
 import type { Subscription } from "../assignors.ts"
 import type { CoordinatorRules } from "./behaviour.ts"
-import type { ClassicMember, Group, Ticket } from "./group.ts"
+import type { ClassicMember, ConnectionId, GroupMetadata } from "./group.ts"
 import type { GroupRecord } from "./records.ts"
-import type { GroupAnswer, GroupError, GroupResponse, Stored } from "./requests.ts"
+import type { AddressedGroupResponse, GroupError, GroupResponse, PostCommitInput } from "./requests.ts"
 
 /** Reads and writes the metadata of classic members whose protocol type is `consumer`. Reading gives null for other bytes. */
 export interface ConsumerCodec {
@@ -22,7 +22,7 @@ export interface GroupContext {
   /** The partitions that exist. */
   readonly partitions: readonly PartitionName[]
   readonly groupId: string
-  readonly ticket: Ticket
+  readonly connectionId: ConnectionId
   /** An id that nobody has had, in case a newcomer needs one. */
   readonly newMemberId: string
   /** False within `group.consumer.assignment.interval.ms` of the last target assignment. */
@@ -32,31 +32,33 @@ export interface GroupContext {
 }
 
 /** A decision while it is made. `group` is a copy, so the rules change it in place, as Kafka's do. */
-export interface Operation extends GroupContext {
-  group: Group | null
+export interface GroupOperation extends GroupContext {
+  group: GroupMetadata | null
   readonly records: GroupRecord<unknown>[]
-  readonly answers: GroupAnswer<unknown>[]
-  readonly deferred: (GroupAnswer<unknown> | Stored)[]
+  readonly responses: AddressedGroupResponse<unknown>[]
+  readonly deferred: (AddressedGroupResponse<unknown> | PostCommitInput)[]
 }
 
 /** An error, a response, or null if the request is held or has its response already. */
-export type Reply = GroupError | GroupResponse<unknown> | null
+export type GroupReply = GroupError | GroupResponse<unknown> | null
 
-export const answerTo = (to: Ticket, reply: GroupError | GroupResponse<unknown>): GroupAnswer<unknown> =>
-  typeof reply === "string" ? { to, error: reply } : { to, ...reply }
+export const addressResponse = (
+  to: ConnectionId,
+  reply: GroupError | GroupResponse<unknown>,
+): AddressedGroupResponse<unknown> => (typeof reply === "string" ? { to, error: reply } : { to, ...reply })
 
 /** Responds to a held request, if the member has one. */
 export function release(
-  op: Operation,
+  op: GroupOperation,
   member: ClassicMember,
   held: "awaitingJoin" | "awaitingSync",
   reply: GroupError | GroupResponse,
 ): void {
-  const ticket = member[held]
-  if (ticket !== null) op.answers.push(answerTo(ticket, reply))
+  const connectionId = member[held]
+  if (connectionId !== null) op.responses.push(addressResponse(connectionId, reply))
   member[held] = null
 }
 
-export function writeGroup(op: Operation, group: Group): void {
+export function writeGroup(op: GroupOperation, group: GroupMetadata): void {
   op.records.push({ groupId: op.groupId, group })
 }

@@ -1,25 +1,25 @@
 import { keepsGeneration } from "./classic.variants.ts"
 import { noteSubscribedTopics } from "./deletion.ts"
-import { type ClassicGroup, type ClassicMember, metadataOf, rebalanceMsOf, selectProtocol } from "./group.ts"
+import { type ClassicGroupMetadata, type ClassicMember, metadataOf, rebalanceMsOf, selectProtocol } from "./group.ts"
 import { updateFixNotes } from "./group.variants.ts"
-import { type Operation, release, writeGroup } from "./operation.ts"
-import { asWritten } from "./records.ts"
+import { type GroupOperation, release, writeGroup } from "./operation.ts"
+import { toStoredGroup } from "./records.ts"
 import type { GroupResponse } from "./requests.ts"
 
-export const isInInitialDelay = ({ state, protocolName }: ClassicGroup): boolean =>
+export const isInInitialDelay = ({ state, protocolName }: ClassicGroupMetadata): boolean =>
   state === "PreparingRebalance" && protocolName === null
 
-export const hasAllJoined = ({ members, pendingMembers }: ClassicGroup): boolean =>
+export const hasAllJoined = ({ members, pendingMembers }: ClassicGroupMetadata): boolean =>
   pendingMembers.length === 0 && members.every(({ awaitingJoin }) => awaitingJoin !== null)
 
 /** A member that joins during the initial delay extends it. Before Kafka 4.0, that holds only for the first generation (newMemberAdded). */
-export function noteNewMember({ rules }: Operation, group: ClassicGroup): void {
+export function noteNewMember({ rules }: GroupOperation, group: ClassicGroupMetadata): void {
   if (isInInitialDelay(group) && (group.generation === 0 || !rules.isOldCoordinator))
     group.delay = { extensions: group.delay?.extensions ?? 0, hasNewMember: true }
 }
 
 /** Begins a rebalance unless one is being prepared, and ends its joining if nobody is missing (maybePrepareRebalanceOrCompleteJoin). */
-export function rebalance(op: Operation, group: ClassicGroup): void {
+export function rebalance(op: GroupOperation, group: ClassicGroupMetadata): void {
   if (group.state === "CompletingRebalance")
     for (const member of group.members) {
       member.assignment = ""
@@ -32,7 +32,7 @@ export function rebalance(op: Operation, group: ClassicGroup): void {
 }
 
 /** Begins the next generation. Absent dynamic members are removed, and absent static ones stay (completeClassicGroupJoin). */
-export function completeJoin(op: Operation, group: ClassicGroup): void {
+export function completeJoin(op: GroupOperation, group: ClassicGroupMetadata): void {
   group.members = group.members.filter(({ awaitingJoin, instanceId }) => awaitingJoin !== null || instanceId !== null)
   const joined = group.members.filter(({ awaitingJoin }) => awaitingJoin !== null)
   const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0]
@@ -46,12 +46,12 @@ export function completeJoin(op: Operation, group: ClassicGroup): void {
   noteSubscribedTopics(op, group)
   group.state = leader === undefined ? "Empty" : "CompletingRebalance"
   group.pendingSync = group.members.map(({ memberId }) => memberId)
-  if (leader === undefined) writeGroup(op, asWritten(op.rules, group))
-  for (const member of joined) release(op, member, "awaitingJoin", joinResponse(group, member))
+  if (leader === undefined) writeGroup(op, toStoredGroup(op.rules, group))
+  for (const member of joined) release(op, member, "awaitingJoin", buildJoinResponse(group, member))
 }
 
 /** Only the leader learns who the members are. */
-export function joinResponse(group: ClassicGroup, { memberId }: ClassicMember): GroupResponse {
+export function buildJoinResponse(group: ClassicGroupMetadata, { memberId }: ClassicMember): GroupResponse {
   const { generation, protocolName, leader } = group
   const members = (memberId === leader ? group.members : []).map((one) => ({
     memberId: one.memberId,
@@ -62,7 +62,7 @@ export function joinResponse(group: ClassicGroup, { memberId }: ClassicMember): 
 }
 
 /** Forgets members and pending ids (ClassicGroup.remove). */
-export function removeFromClassic(op: Operation, group: ClassicGroup, memberIds: readonly string[]): void {
+export function removeFromClassic(op: GroupOperation, group: ClassicGroupMetadata, memberIds: readonly string[]): void {
   for (const member of group.members.filter(({ memberId }) => memberIds.includes(memberId))) {
     release(op, member, "awaitingJoin", "UNKNOWN_MEMBER_ID")
     // Kafka lets this request time out. Its client then learns the same.
@@ -72,7 +72,7 @@ export function removeFromClassic(op: Operation, group: ClassicGroup, memberIds:
   removePendingIds(group, memberIds)
 }
 
-export function removePendingIds(group: ClassicGroup, memberIds: readonly string[]): void {
+export function removePendingIds(group: ClassicGroupMetadata, memberIds: readonly string[]): void {
   const stays = (id: string): boolean => !memberIds.includes(id)
   group.pendingMembers = group.pendingMembers.filter(stays)
   group.pendingSessionMs &&= Object.fromEntries(Object.entries(group.pendingSessionMs).filter(([id]) => stays(id)))

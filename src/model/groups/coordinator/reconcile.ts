@@ -11,23 +11,23 @@ import {
   waitsForItself,
 } from "./consumer-group.variants.ts"
 import {
-  type ConsumerGroup,
+  type ConsumerGroupMetadata,
   type ConsumerMember,
-  type Held,
+  findStaticMember,
+  type HeldPartitions,
   heldSince,
-  type Identity,
   isHeldByOther,
   isOfDeletedTopic,
+  type MemberIdentity,
   newConsumerMember,
   partitionsIn,
-  staticMember,
   validateMember,
 } from "./group.ts"
-import type { Operation } from "./operation.ts"
+import type { GroupOperation } from "./operation.ts"
 import { preferredAssignor, subscribedTopics } from "./subscription.ts"
 
 /** Computes the target assignment of a new group epoch (maybeUpdateTargetAssignment). */
-export function updateTarget({ mayAssign, rules }: Operation, group: ConsumerGroup): void {
+export function updateTarget({ mayAssign, rules }: GroupOperation, group: ConsumerGroupMetadata): void {
   if (group.assignmentEpoch >= group.groupEpoch || (!mayAssign && !assignsAtOnce(rules))) return
   const isRange = preferredAssignor(group) === "range"
   const members = isRange ? group.members.toSorted((a, b) => (rangeKey(a) < rangeKey(b) ? -1 : 1)) : group.members
@@ -41,10 +41,10 @@ export function updateTarget({ mayAssign, rules }: Operation, group: ConsumerGro
 }
 
 /** Static members come first, so that they keep their ranges under new member ids (RangeAssignor.sortMemberIds). */
-const rangeKey = ({ memberId, instanceId }: Identity): string =>
+const rangeKey = ({ memberId, instanceId }: MemberIdentity): string =>
   instanceId === null ? `1${memberId}` : `0${instanceId}`
 
-const only = (held: Held, isKept: (partition: PartitionName) => boolean): Held =>
+const filterHeld = (held: HeldPartitions, isKept: (partition: PartitionName) => boolean): HeldPartitions =>
   Object.fromEntries(Object.entries(held).filter(([partition]) => isKept(partition)))
 
 /**
@@ -52,12 +52,12 @@ const only = (held: Held, isKept: (partition: PartitionName) => boolean): Held =
  * the partitions that nobody else holds. `owned` is what it says it has; null claims everything (CurrentAssignmentBuilder.build).
  */
 export function reconcile(
-  { rules }: Operation,
-  group: ConsumerGroup,
+  { rules }: GroupOperation,
+  group: ConsumerGroupMetadata,
   member: ConsumerMember,
   owned: readonly PartitionName[] | null,
 ): void {
-  const claimsAny = (held: Held): boolean =>
+  const claimsAny = (held: HeldPartitions): boolean =>
     owned === null ? partitionsIn(held).length > 0 : owned.some((one) => one in held)
   const topics = subscribedTopics(member)
   const isSubscribed = (partition: PartitionName): boolean =>
@@ -66,12 +66,12 @@ export function reconcile(
   const wanted = stays
     ? partitionsIn(member.assigned).filter((one) => isOfDeletedTopic(one) || isSubscribed(one))
     : member.target.filter(isSubscribed)
-  const leaving = only(member.assigned, (one) => !wanted.includes(one))
+  const leaving = filterHeld(member.assigned, (one) => !wanted.includes(one))
   if (stays && partitionsIn(leaving).length === 0) return
 
   const revoking = { ...(stays && member.revoking), ...leaving }
   if (!stays || !skipsPreviousEpoch(rules)) member.previousEpoch = member.epoch
-  member.assigned = only(member.assigned, (one) => wanted.includes(one))
+  member.assigned = filterHeld(member.assigned, (one) => wanted.includes(one))
   if (claimsAny(revoking)) {
     if (!stays) raiseEpochAtSecondRevocation(rules, member)
     member.state = "UNREVOKED_PARTITIONS"
@@ -89,10 +89,10 @@ export function reconcile(
 }
 
 /** Finds or adds the member that joins. A static one inherits from its predecessor (getOrMaybeSubscribeStaticConsumerGroupMember). */
-export function admit(group: ConsumerGroup, from: Identity): ConsumerMember {
+export function admit(group: ConsumerGroupMetadata, from: MemberIdentity): ConsumerMember {
   const { memberId, instanceId } = from
   const known = group.members.find((one) => one.memberId === memberId)
-  const predecessor = staticMember(group.members, from)
+  const predecessor = findStaticMember(group.members, from)
   if (predecessor !== undefined) {
     group.members = group.members.filter((one) => one === predecessor || one !== known)
     return Object.assign(predecessor, { memberId, epoch: 0, previousEpoch: 0 })
@@ -103,7 +103,11 @@ export function admit(group: ConsumerGroup, from: Identity): ConsumerMember {
   return member
 }
 
-export function isFullFor({ rules }: Operation, members: readonly Identity[], from: Identity): boolean {
+export function isFullFor(
+  { rules }: GroupOperation,
+  members: readonly MemberIdentity[],
+  from: MemberIdentity,
+): boolean {
   if (members.length < (rules.maxSize ?? Number.POSITIVE_INFINITY)) return false
   const member = validateMember(members, from)
   return member === "UNKNOWN_MEMBER_ID" || (member === "FENCED_INSTANCE_ID" && refusesSuccessorWhenFull(rules))

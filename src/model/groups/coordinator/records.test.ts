@@ -1,24 +1,24 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { producerState } from "../../broker/decisions/producer-state.ts"
-import type { Result } from "../../transactions/entries.ts"
+import type { TxnResult } from "../../transactions/entries.ts"
 import { textCodec } from "../codec.ts"
 import { coordinatorBehaviour } from "./behaviour.ts"
 import { compactOffsetsLog } from "./compaction.ts"
-import type { Offsets } from "./group.ts"
-import { entryOf, type Groups, type OffsetsLogContent, replayRecord } from "./records.ts"
+import type { OffsetsByPartition } from "./group.ts"
+import { entryOf, type GroupsById, type OffsetsLogContent, replayRecord } from "./records.ts"
 import type { GroupInput } from "./requests.ts"
-import { decisionOf } from "./runtime.ts"
+import { previewDecision } from "./runtime.ts"
 
 type Log = readonly OffsetsLogContent[]
 
-const plain = (offsets: Offsets): OffsetsLogContent => ({ groupId: "g", offsets })
-const pending = (producerId: number, offsets: Offsets): OffsetsLogContent => ({
+const plain = (offsets: OffsetsByPartition): OffsetsLogContent => ({ groupId: "g", offsets })
+const pending = (producerId: number, offsets: OffsetsByPartition): OffsetsLogContent => ({
   ...{ kind: "offset", producerId, producerEpoch: 0, groupId: "g" },
   ...{ offset: 0, member: 0, generation: 0, value: 0, sequence: 0, transaction: 0 },
   commit: { kind: "OffsetCommit", memberId: "", instanceId: null, generation: -1, offsets },
 })
-const marker = (producerId: number, result: Result): OffsetsLogContent => ({
+const marker = (producerId: number, result: TxnResult): OffsetsLogContent => ({
   kind: "marker",
   producerId,
   producerEpoch: 1,
@@ -26,11 +26,11 @@ const marker = (producerId: number, result: Result): OffsetsLogContent => ({
   coordinatorEpoch: 0,
   protocol: "KIP-890",
 })
-const load = (log: Log): Groups => log.reduce(replayRecord, {})
-const offsetsIn = (log: Log): Offsets => entryOf(load(log), "g").offsets
+const load = (log: Log): GroupsById => log.reduce(replayRecord, {})
+const offsetsIn = (log: Log): OffsetsByPartition => entryOf(load(log), "g").offsets
 const context = () => ({ rules: coordinatorBehaviour.parse({}), codec: textCodec, partitions: [] })
 const decided = (log: Log, input: GroupInput) =>
-  decisionOf({ context, entry: (id) => entryOf(load(log), id) }, "g", input)
+  previewDecision({ context, entry: (id) => entryOf(load(log), id) }, "g", input)
 
 test.each<[string, Log, number | undefined]>([
   ["waits for its marker", [], undefined],
@@ -43,7 +43,7 @@ test.each<[string, Log, number | undefined]>([
   expect(offsetsIn([pending(1, { "t-0": 7 }), ...rest])["t-0"]).toBe(offset)
 })
 
-test.each<[GroupInput, Offsets]>([
+test.each<[GroupInput, OffsetsByPartition]>([
   [{ kind: "DeleteGroups" }, {}],
   [
     { kind: "OffsetDelete", partitions: ["t-0"] },

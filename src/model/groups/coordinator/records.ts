@@ -1,7 +1,7 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import type { Marker, MemberOffset, Written } from "../../transactions/entries.ts"
+import type { MemberOffset, TxnLogRecord, TxnMarker } from "../../transactions/entries.ts"
 import {
-  type Commits,
+  type CommitsByPartition,
   noOffsets,
   type OffsetStore,
   storedIn,
@@ -13,20 +13,20 @@ import {
 import type { CoordinatorRules } from "./behaviour.ts"
 import { storesAllAssignors } from "./classic.variants.ts"
 import {
-  type ClassicGroup,
+  type ClassicGroupMetadata,
   type ClassicMember,
   emptyClassicGroup,
-  type Group,
+  type GroupMetadata,
+  type MemberProtocol,
   newClassicMember,
-  type Protocol,
 } from "./group.ts"
 import { storedFixNotes } from "./group.variants.ts"
-import type { OffsetCommit } from "./requests.ts"
+import type { GroupOffsetCommit } from "./requests.ts"
 
 /** A batch of `__consumer_offsets`. Kafka splits a group of KIP-848 into several records, which it appends as one. */
 export type GroupRecord<C = number> = { readonly groupId: string } & (
-  | { readonly group: Group | null }
-  | { readonly offsets: Commits<C> }
+  | { readonly group: GroupMetadata | null }
+  | { readonly offsets: CommitsByPartition<C> }
   | { readonly tombstones: readonly PartitionName[] }
   /** What compaction leaves of all earlier records. */
   | { readonly entry: GroupEntry<C> }
@@ -35,32 +35,32 @@ export type GroupRecord<C = number> = { readonly groupId: string } & (
 /** What TxnOffsetCommit writes. It travels as the one offset of a transaction's request. */
 export interface PendingCommit<C = number> extends MemberOffset {
   readonly groupId: string
-  readonly commit: OffsetCommit<C>
+  readonly commit: GroupOffsetCommit<C>
 }
 
 /** The coordinator appends its own records, and transactions append the others. */
-export type OffsetsLogContent<C = number> = GroupRecord<C> | (Written & PendingCommit<C>) | Marker
+export type OffsetsLogContent<C = number> = GroupRecord<C> | (TxnLogRecord & PendingCommit<C>) | TxnMarker
 
 export interface GroupEntry<C = number> extends OffsetStore<C> {
-  readonly group: Group | null
+  readonly group: GroupMetadata | null
 }
 
 /** What a coordinator knows, by group id. */
-export type Groups<C = number> = Readonly<Record<string, GroupEntry<C>>>
+export type GroupsById<C = number> = Readonly<Record<string, GroupEntry<C>>>
 
 export const unknownGroup: GroupEntry<never> = { group: null, ...noOffsets }
 
-export const entryOf = <C = number>(groups: Groups<C>, groupId: string): GroupEntry<C> =>
+export const entryOf = <C = number>(groups: GroupsById<C>, groupId: string): GroupEntry<C> =>
   (Object.hasOwn(groups, groupId) && groups[groupId]) || unknownGroup
 
 /** A deleted group takes no memory. */
-export function keepIn<C>(groups: Map<string, GroupEntry<C>>, groupId: string, entry: GroupEntry<C>): void {
+export function storeGroup<C>(groups: Map<string, GroupEntry<C>>, groupId: string, entry: GroupEntry<C>): void {
   if (entry.group === null && storedIn(entry).length === 0) groups.delete(groupId)
   else groups.set(groupId, entry)
 }
 
 /** A group after one of its records. An offset without a group creates an empty one (OffsetMetadataManager.replay). */
-export function withRecord<C>(entry: GroupEntry<C>, record: Exclude<OffsetsLogContent<C>, Marker>): GroupEntry<C> {
+export function withRecord<C>(entry: GroupEntry<C>, record: Exclude<OffsetsLogContent<C>, TxnMarker>): GroupEntry<C> {
   if ("entry" in record) return record.entry
   if ("group" in record) return { ...entry, group: record.group }
   if ("tombstones" in record) return { ...entry, ...withTombstones(entry, record.tombstones) }
@@ -73,27 +73,27 @@ export function withRecord<C>(entry: GroupEntry<C>, record: Exclude<OffsetsLogCo
 /** A new coordinator reads its log with this. So it forgets whatever was not written (GroupCoordinatorShard.replay). */
 export function replayInto<C>(groups: Map<string, GroupEntry<C>>, content: OffsetsLogContent<C>): void {
   if ("groupId" in content)
-    keepIn(groups, content.groupId, withRecord(groups.get(content.groupId) ?? unknownGroup, content))
+    storeGroup(groups, content.groupId, withRecord(groups.get(content.groupId) ?? unknownGroup, content))
   else
     for (const [groupId, entry] of groups)
       if (entry.pending.some(({ producerId }) => producerId === content.producerId))
-        keepIn(groups, groupId, { ...entry, ...withMarker(entry, content) })
+        storeGroup(groups, groupId, { ...entry, ...withMarker(entry, content) })
 }
 
 /** `replayInto` for the immutable states of a search. */
-export function replayRecord(groups: Groups, content: OffsetsLogContent): Groups {
+export function replayRecord(groups: GroupsById, content: OffsetsLogContent): GroupsById {
   const next = new Map(Object.entries(groups))
   replayInto(next, content)
   return Object.fromEntries(next)
 }
 
 /** A classic group as its record has it: without the rebalance in flight, and with only the chosen assignor of each member. */
-export function asWritten(
+export function toStoredGroup(
   rules: CoordinatorRules,
-  group: ClassicGroup,
+  group: ClassicGroupMetadata,
   assignmentOf = (member: ClassicMember): string => member.assignment,
-): ClassicGroup {
-  const isKept = ({ name }: Protocol): boolean => name === group.protocolName || storesAllAssignors(rules)
+): ClassicGroupMetadata {
+  const isKept = ({ name }: MemberProtocol): boolean => name === group.protocolName || storesAllAssignors(rules)
   const members = group.members.map((one) => ({
     ...one,
     ...newClassicMember(one, one.protocols.filter(isKept), assignmentOf(one)),

@@ -1,21 +1,21 @@
 import { keepsStaleTarget } from "./consumer-group.variants.ts"
-import { type ConsumerGroup, type Identity, staticMember, validateMember } from "./group.ts"
+import { type ConsumerGroupMetadata, findStaticMember, type MemberIdentity, validateMember } from "./group.ts"
 import { downgrade, hasOnlyClassicMembers } from "./migration.ts"
 import { ignoresPendingLeave, removesOneByOne } from "./old-coordinator.variants.ts"
-import type { Operation } from "./operation.ts"
+import type { GroupOperation } from "./operation.ts"
 import { rebalance, removeFromClassic } from "./rebalance.ts"
 import type { GroupError } from "./requests.ts"
 import { raiseGroupEpoch } from "./subscription.ts"
 
 /** LeaveGroup in a group of either type, with one rebalance for all. Returns the error of each member (classicGroupLeave). */
-export function removeMembers(op: Operation, leaving: readonly Identity[]): readonly GroupError[] {
+export function removeMembers(op: GroupOperation, leaving: readonly MemberIdentity[]): readonly GroupError[] {
   const { group } = op
   if (group === null) return leaving.map(() => "UNKNOWN_MEMBER_ID")
   if (removesOneByOne(op, leaving)) return leaving.flatMap((one) => removeMembers(op, [one]))
   const removed: string[] = []
   const errors = leaving.map((from): GroupError => {
-    const memberId = from.memberId || (staticMember<Identity>(group.members, from)?.memberId ?? "")
-    const member = validateMember<Identity>(group.members, { ...from, memberId })
+    const memberId = from.memberId || (findStaticMember<MemberIdentity>(group.members, from)?.memberId ?? "")
+    const member = validateMember<MemberIdentity>(group.members, { ...from, memberId })
     const isPending = group.type === "classic" && group.pendingMembers.includes(memberId)
     if (typeof member === "string" && !isPending) return member
     if (group.type === "classic") removeFromClassic(op, group, [memberId])
@@ -29,7 +29,7 @@ export function removeMembers(op: Operation, leaving: readonly Identity[]): read
 }
 
 /** Removes members of a group of KIP-848. Their partitions are free at once (consumerGroupFenceMembers). */
-export function fenceMembers(op: Operation, group: ConsumerGroup, memberIds: readonly string[]): void {
+export function fenceMembers(op: GroupOperation, group: ConsumerGroupMetadata, memberIds: readonly string[]): void {
   group.members = group.members.filter(({ memberId }) => !memberIds.includes(memberId))
   if (hasOnlyClassicMembers(group)) downgrade(op, group, true)
   else {

@@ -1,6 +1,6 @@
 import type { PartitionName, TopicName } from "../../broker/ids.ts"
-import type { Commits } from "../../transactions/group/offset-store.ts"
-import type { Identity, Member, Protocol, Ticket } from "./group.ts"
+import type { CommitsByPartition } from "../../transactions/group/offset-store.ts"
+import type { BaseMember, ConnectionId, MemberIdentity, MemberProtocol } from "./group.ts"
 
 interface Versioned {
   /** Old clients cannot understand some responses. Default: the newest version. */
@@ -9,13 +9,13 @@ interface Versioned {
 
 export const isBefore = (version: number, { apiVersion = version }: Versioned): boolean => apiVersion < version
 
-export interface JoinGroup extends Member, Versioned {
+export interface JoinGroup extends BaseMember, Versioned {
   readonly kind: "JoinGroup"
   readonly protocolType: string
-  readonly protocols: readonly Protocol[]
+  readonly protocols: readonly MemberProtocol[]
 }
 
-export interface SyncGroup extends Identity {
+export interface SyncGroup extends MemberIdentity {
   readonly kind: "SyncGroup"
   readonly generation: number
   /** What the JoinGroup response has said, for the coordinator to check (KIP-559). */
@@ -24,22 +24,22 @@ export interface SyncGroup extends Identity {
   readonly assignments: readonly { readonly memberId: string; readonly assignment: string }[]
 }
 
-export interface Heartbeat extends Identity {
+export interface ClassicHeartbeat extends MemberIdentity {
   readonly kind: "Heartbeat"
   readonly generation: number
 }
 
-export interface LeaveGroup extends Identity {
+export interface LeaveGroup extends MemberIdentity {
   readonly kind: "LeaveGroup"
 }
 
 /** LeaveGroup for a list of members. An administrator names a static member by its instance id alone. */
 export interface RemoveMembers {
   readonly kind: "RemoveMembers"
-  readonly members: readonly Identity[]
+  readonly members: readonly MemberIdentity[]
 }
 
-export interface ConsumerGroupHeartbeat extends Member, Versioned {
+export interface ConsumerGroupHeartbeat extends BaseMember, Versioned {
   readonly kind: "ConsumerGroupHeartbeat"
   /** 0 joins, −1 leaves, and −2 leaves the partitions to a static successor. */
   readonly memberEpoch: number
@@ -52,11 +52,11 @@ export interface ConsumerGroupHeartbeat extends Member, Versioned {
   readonly isFull: boolean
 }
 
-export interface OffsetCommit<C = number> extends Identity, Versioned {
+export interface GroupOffsetCommit<C = number> extends MemberIdentity, Versioned {
   readonly kind: "OffsetCommit"
   /** Or the member epoch. */
   readonly generation: number
-  readonly offsets: Commits<C>
+  readonly offsets: CommitsByPartition<C>
   /** Whether it is TxnOffsetCommit. */
   readonly isTransactional?: true
 }
@@ -73,14 +73,14 @@ export interface OffsetFetch {
 export type GroupRequest<C = number> =
   | JoinGroup
   | SyncGroup
-  | Heartbeat
+  | ClassicHeartbeat
   | LeaveGroup
   | ConsumerGroupHeartbeat
-  | OffsetCommit<C>
+  | GroupOffsetCommit<C>
   | OffsetFetch
 
 /** A timer that runs. Its caller keeps the clock, and hands it to `decide` when it is over. */
-export interface Timeout {
+export interface GroupTimeout {
   readonly kind: "Timeout"
   readonly timer: "session" | "pendingId" | "revocation" | "initialDelay" | "join" | "sync"
   /** The members that it waits for. */
@@ -88,7 +88,7 @@ export interface Timeout {
 }
 
 /** What a group still has to do once its record is committed. */
-export type Stored =
+export type PostCommitInput =
   | ({ readonly kind: "AssignmentStored" } & Pick<SyncGroup, "generation" | "assignments">)
   /** `oldLeader` is for a client that cannot skip the assignment. */
   | { readonly kind: "ReplacementStored"; readonly memberId: string; readonly oldLeader?: string }
@@ -108,14 +108,14 @@ export interface TopicsDeleted {
 }
 
 /** What an administrator deletes. */
-export type Deletion =
+export type GroupDeletion =
   | RemoveMembers
   | { readonly kind: "DeleteGroups" }
   | TopicsDeleted
   | { readonly kind: "OffsetExpired"; readonly partition: PartitionName }
   | { readonly kind: "OffsetDelete"; readonly partitions: readonly PartitionName[] }
 
-export type GroupInput<C = number> = GroupRequest<C> | Deletion | Timeout | Stored
+export type GroupInput<C = number> = GroupRequest<C> | GroupDeletion | GroupTimeout | PostCommitInput
 
 export type GroupError =
   | "NONE"
@@ -152,17 +152,17 @@ export interface GroupResponse<C = number> {
   readonly generation?: number
   readonly protocolName?: string | null
   readonly leader?: string | null
-  readonly members?: readonly (Identity & { readonly metadata: string })[]
+  readonly members?: readonly (MemberIdentity & { readonly metadata: string })[]
   readonly skipAssignment?: boolean
   /** Of SyncGroup. */
   readonly assignment?: string
   /** The assignment of ConsumerGroupHeartbeat, or what OffsetDelete has deleted. */
   readonly partitions?: readonly PartitionName[]
   /** Of OffsetFetch: the offsets that exist, and the partitions that get UNSTABLE_OFFSET_COMMIT. */
-  readonly offsets?: Commits<C>
+  readonly offsets?: CommitsByPartition<C>
   readonly unstable?: readonly PartitionName[]
 }
 
-export interface GroupAnswer<C = number> extends GroupResponse<C> {
-  readonly to: Ticket
+export interface AddressedGroupResponse<C = number> extends GroupResponse<C> {
+  readonly to: ConnectionId
 }

@@ -2,12 +2,12 @@ import type { TransactionError } from "../../transactions/requests.ts"
 import { decide, type GroupDecision } from "./decide.ts"
 import type { GroupContext } from "./operation.ts"
 import { entryOf, type GroupEntry, type GroupRecord, type PendingCommit } from "./records.ts"
-import type { GroupAnswer, GroupInput } from "./requests.ts"
+import type { AddressedGroupResponse, GroupInput } from "./requests.ts"
 
-// The coordinator runtime (CoordinatorRuntime). A search and a server both run these functions, each with its own `Shard`.
+// The coordinator runtime (CoordinatorRuntime). A search and a server both run these functions, each with its own `CoordinatorShard`.
 
 /** A decision that waits until the high watermark reaches `end`. */
-export interface Waiting<C = number> extends Pick<GroupDecision<C>, "records" | "deferred"> {
+export interface WaitingDecision<C = number> extends Pick<GroupDecision<C>, "records" | "deferred"> {
   readonly groupId: string
   readonly end: number
 }
@@ -19,16 +19,16 @@ export interface ShardView<C = number> {
 }
 
 /** The memory, the log and the connections of a broker that leads `__consumer_offsets`. */
-export interface Shard<C = number> extends ShardView<C> {
+export interface CoordinatorShard<C = number> extends ShardView<C> {
   /** The oldest first. */
-  readonly waiting: Waiting<C>[]
+  readonly waiting: WaitingDecision<C>[]
   /** Stores a group after an input. */
   keep(groupId: string, entry: GroupEntry<C>, cause: Cause<C>): void
   takesWrites(): boolean
   /** Returns the end of the log. */
   append(records: readonly GroupRecord<C>[]): number
   isCommitted(end: number): boolean
-  send(answer: GroupAnswer<C>): void
+  send(response: AddressedGroupResponse<C>): void
 }
 
 /** Why a group has changed. */
@@ -38,27 +38,27 @@ interface Cause<C> {
 }
 
 /** What the coordinator would decide. Nothing changes. */
-export function decisionOf<C>(
+export function previewDecision<C>(
   shard: ShardView<C>,
   groupId: string,
   input: GroupInput<C>,
   more: Partial<GroupContext> = {},
 ): GroupDecision<C> {
-  const context = { ...shard.context(), groupId, ticket: "", newMemberId: "", mayAssign: true, ...more }
+  const context = { ...shard.context(), groupId, connectionId: "", newMemberId: "", mayAssign: true, ...more }
   return decide(context, { [groupId]: shard.entry(groupId) }, input)
 }
 
 /** Decides, appends the records, and sends the responses that need not wait for them. Returns null if the log refuses the records. */
 export function runOperation<C>(
-  shard: Shard<C>,
+  shard: CoordinatorShard<C>,
   groupId: string,
   input: GroupInput<C>,
   more: Partial<GroupContext> = {},
 ): GroupDecision<C> | null {
-  const decision = decisionOf(shard, groupId, input, more)
-  const { groups, records, answers, deferred } = decision
+  const decision = previewDecision(shard, groupId, input, more)
+  const { groups, records, responses, deferred } = decision
   if (records.length > 0 && !shard.takesWrites()) {
-    shard.send({ to: more.ticket ?? "", error: "COORDINATOR_NOT_AVAILABLE" })
+    shard.send({ to: more.connectionId ?? "", error: "COORDINATOR_NOT_AVAILABLE" })
     return null
   }
   shard.keep(groupId, entryOf(groups, groupId), { input, decision })
@@ -66,20 +66,20 @@ export function runOperation<C>(
   // A response without records of its own may still depend on earlier ones.
   const waits = records.length > 0 || (deferred.length > 0 && (shard.waiting.length > 0 || !shard.isCommitted(end)))
   if (waits) shard.waiting.push({ groupId, end, records, deferred })
-  carryOut(shard, groupId, waits ? answers : [...answers, ...deferred])
+  deliverResults(shard, groupId, waits ? responses : [...responses, ...deferred])
   return decision
 }
 
 /** Completes the oldest waiting decision if its records are committed, and returns whether it did. */
-export function completeOperation<C>(shard: Shard<C>): boolean {
+export function completeOperation<C>(shard: CoordinatorShard<C>): boolean {
   const [first] = shard.waiting
   if (first === undefined || !shard.isCommitted(first.end)) return false
   shard.waiting.shift()
-  carryOut(shard, first.groupId, first.deferred)
+  deliverResults(shard, first.groupId, first.deferred)
   return true
 }
 
-function carryOut<C>(shard: Shard<C>, groupId: string, results: GroupDecision<C>["deferred"]): void {
+function deliverResults<C>(shard: CoordinatorShard<C>, groupId: string, results: GroupDecision<C>["deferred"]): void {
   for (const result of results)
     if ("to" in result) shard.send(result)
     else runOperation(shard, groupId, result)
@@ -90,7 +90,7 @@ export function checkPendingCommit<C>(
   shard: ShardView<C>,
   { groupId, commit }: PendingCommit<C>,
 ): TransactionError | null {
-  const error = decisionOf(shard, groupId, commit).answers[0]?.error ?? "NONE"
+  const error = previewDecision(shard, groupId, commit).responses[0]?.error ?? "NONE"
   if (error === "NONE") return null
   // Producers know these two errors only from version 6 on.
   if ((error === "GROUP_ID_NOT_FOUND" || error === "STALE_MEMBER_EPOCH") && (commit.apiVersion ?? 0) >= 6) return error

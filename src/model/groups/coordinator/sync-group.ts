@@ -1,16 +1,19 @@
 import { hidesLeadership, rebalancesAtSync } from "./classic.variants.ts"
-import { type ClassicGroup, type ClassicMember, validateMember } from "./group.ts"
+import { type ClassicGroupMetadata, type ClassicMember, validateMember } from "./group.ts"
 import { generationOf } from "./group.variants.ts"
-import { type Operation, type Reply, release, writeGroup } from "./operation.ts"
-import { joinResponse, rebalance } from "./rebalance.ts"
-import { asWritten } from "./records.ts"
-import type { GroupError, Heartbeat, PatternResolved, Stored, SyncGroup } from "./requests.ts"
+import { type GroupOperation, type GroupReply, release, writeGroup } from "./operation.ts"
+import { buildJoinResponse, rebalance } from "./rebalance.ts"
+import { toStoredGroup } from "./records.ts"
+import type { ClassicHeartbeat, GroupError, PatternResolved, PostCommitInput, SyncGroup } from "./requests.ts"
 
 /** Whether a member expects the protocol that it was told. */
 export const fitsProtocol = ({ protocol }: SyncGroup, type: string | null, name: string | null): boolean =>
   protocol === undefined || (protocol.type === type && protocol.name === name)
 
-function memberOfGeneration(group: ClassicGroup, request: SyncGroup | Heartbeat): ClassicMember | GroupError {
+function validateGeneration(
+  group: ClassicGroupMetadata,
+  request: SyncGroup | ClassicHeartbeat,
+): ClassicMember | GroupError {
   const member = validateMember(group.members, request)
   if (typeof member === "string") return member
   if (request.generation !== generationOf(group, member)) return "ILLEGAL_GENERATION"
@@ -19,8 +22,8 @@ function memberOfGeneration(group: ClassicGroup, request: SyncGroup | Heartbeat)
   return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : member
 }
 
-export function heartbeatToClassicGroup(group: ClassicGroup, request: Heartbeat): Reply {
-  const member = memberOfGeneration(group, request)
+export function heartbeatToClassicGroup(group: ClassicGroupMetadata, request: ClassicHeartbeat): GroupReply {
+  const member = validateGeneration(group, request)
   return typeof member === "string" ? member : "NONE"
 }
 
@@ -28,8 +31,8 @@ const shareOf = ({ assignments }: Pick<SyncGroup, "assignments">, { memberId }: 
   assignments.findLast((one) => one.memberId === memberId)?.assignment ?? ""
 
 /** The leader's request brings the assignment, which nobody checks. All wait until it is committed (classicGroupSyncToClassicGroup). */
-export function syncClassicGroup(op: Operation, group: ClassicGroup, request: SyncGroup): Reply {
-  const member = memberOfGeneration(group, request)
+export function syncClassicGroup(op: GroupOperation, group: ClassicGroupMetadata, request: SyncGroup): GroupReply {
+  const member = validateGeneration(group, request)
   if (typeof member === "string") return member
   group.pendingSync = group.pendingSync.filter((id) => id !== member.memberId)
   if (rebalancesAtSync(op, group, request)) {
@@ -37,11 +40,11 @@ export function syncClassicGroup(op: Operation, group: ClassicGroup, request: Sy
     return "REBALANCE_IN_PROGRESS"
   }
   if (group.state === "Stable") return { error: "NONE", assignment: member.assignment }
-  member.awaitingSync = op.ticket
+  member.awaitingSync = op.connectionId
   if (member.memberId === group.leader) {
     writeGroup(
       op,
-      asWritten(op.rules, group, (one) => shareOf(request, one)),
+      toStoredGroup(op.rules, group, (one) => shareOf(request, one)),
     )
     op.deferred.push({ kind: "AssignmentStored", generation: request.generation, assignments: request.assignments })
   }
@@ -49,7 +52,11 @@ export function syncClassicGroup(op: Operation, group: ClassicGroup, request: Sy
 }
 
 /** Responds to the requests that waited for a record of the group. */
-export function afterStoring(op: Operation, group: ClassicGroup, stored: Exclude<Stored, PatternResolved>): void {
+export function completeStoredWrite(
+  op: GroupOperation,
+  group: ClassicGroupMetadata,
+  stored: Exclude<PostCommitInput, PatternResolved>,
+): void {
   if (stored.kind === "ReplacementStored") {
     const member = group.members.find(({ memberId }) => memberId === stored.memberId)
     // A returning leader must watch the topics again, but assigns nothing (KIP-814).
@@ -58,7 +65,7 @@ export function afterStoring(op: Operation, group: ClassicGroup, stored: Exclude
       oldLeader !== null || hidesLeadership(op.rules) ? { leader: oldLeader, members: [] } : { skipAssignment: true }
     if (member)
       release(op, member, "awaitingJoin", {
-        ...joinResponse(group, member),
+        ...buildJoinResponse(group, member),
         ...(member.memberId === group.leader && role),
       })
   } else if (group.state === "CompletingRebalance" && group.generation === stored.generation) {

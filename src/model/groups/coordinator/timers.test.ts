@@ -1,16 +1,16 @@
 import { expect, test } from "vitest"
 import { heartbeat, join, newCoordinator, profile } from "../../../../test/group-coordinator.ts"
-import type { Group } from "./group.ts"
+import type { GroupMetadata } from "./group.ts"
 import { emptyClassicGroup, emptyConsumerGroup } from "./group.ts"
 import type { GroupError, GroupInput } from "./requests.ts"
-import { durationOf, renewsSession, timersOf } from "./timers.ts"
+import { computeTimerDuration, listTimers, renewsSession } from "./timers.ts"
 
 const from = { memberId: "a", instanceId: null, generation: 1 }
 const commit = { kind: "OffsetCommit", ...from, offsets: {} } as const
 const classic = emptyClassicGroup()
 const modern = emptyConsumerGroup(1)
 
-test.each<readonly [string, boolean, Group, GroupInput, GroupError]>([
+test.each<readonly [string, boolean, GroupMetadata, GroupInput, GroupError]>([
   ["a heartbeat during a rebalance", true, classic, { kind: "Heartbeat", ...from }, "REBALANCE_IN_PROGRESS"],
   ["a heartbeat of an old generation", false, classic, { kind: "Heartbeat", ...from }, "ILLEGAL_GENERATION"],
   ["a classic commit", true, classic, commit, "NONE"],
@@ -24,9 +24,9 @@ test.each<readonly [string, boolean, Group, GroupInput, GroupError]>([
 
 test("timers run as long as their members have asked, and nothing stays of a member that has gone", () => {
   const it = newCoordinator()
-  const group = () => it.groups.g?.group as Group
-  const durations = () => timersOf(group()).map((one) => `${one.timer} ${durationOf(group(), one, 5)}`)
-  const expireLast = () => it.ask("", timersOf(group()).at(-1) as GroupInput)
+  const group = () => it.groups.g?.group as GroupMetadata
+  const durations = () => listTimers(group()).map((one) => `${one.timer} ${computeTimerDuration(group(), one, 5)}`)
+  const expireLast = () => it.ask("", listTimers(group()).at(-1) as GroupInput)
   it.ask("member-a", { ...join(""), profile, apiVersion: 3 })
   it.ask("member-b", { ...join(""), profile: { ...profile, sessionMs: 30 } })
   expect(durations()).toEqual(["pendingId 30", "initialDelay 5"])
@@ -45,12 +45,14 @@ test.each([
   [3, [8, 8, 4, 0]],
 ])("%i later members make the initial delay %j, within the rebalance timeout", (later, expected) => {
   const it = newCoordinator()
-  const group = () => it.groups.g?.group as Group
+  const group = () => it.groups.g?.group as GroupMetadata
   it.ask("first", { ...join(""), profile, apiVersion: 3 })
   for (const [round, ms] of expected.entries()) {
     if (round < later) it.ask(`later-${round}`, { ...join(""), profile, apiVersion: 3 })
-    expect(timersOf(group()).map((one) => [one.timer, durationOf(group(), one, 8)])).toEqual([["initialDelay", ms]])
-    it.ask("", timersOf(group())[0] as GroupInput)
+    expect(listTimers(group()).map((one) => [one.timer, computeTimerDuration(group(), one, 8)])).toEqual([
+      ["initialDelay", ms],
+    ])
+    it.ask("", listTimers(group())[0] as GroupInput)
   }
   expect(group()).toMatchObject({ state: "CompletingRebalance", generation: 1, members: { length: later + 1 } })
 })

@@ -1,13 +1,17 @@
-import type { Group } from "./group.ts"
+import type { GroupMetadata } from "./group.ts"
 import { rebalanceMsOf } from "./group.ts"
-import type { Operation } from "./operation.ts"
+import type { GroupOperation } from "./operation.ts"
 import { completeJoin, hasAllJoined, isInInitialDelay, rebalance, removeFromClassic } from "./rebalance.ts"
 import { fenceMembers } from "./removal.ts"
-import type { GroupError, GroupInput, Timeout } from "./requests.ts"
+import type { GroupError, GroupInput, GroupTimeout } from "./requests.ts"
 
 /** The timers that run for a group. */
-export function timersOf(group: Group | null): readonly Timeout[] {
-  const timeout = (timer: Timeout["timer"], ...memberIds: string[]): Timeout => ({ kind: "Timeout", timer, memberIds })
+export function listTimers(group: GroupMetadata | null): readonly GroupTimeout[] {
+  const timeout = (timer: GroupTimeout["timer"], ...memberIds: string[]): GroupTimeout => ({
+    kind: "Timeout",
+    timer,
+    memberIds,
+  })
   if (group?.type !== "classic")
     return (group?.members ?? []).flatMap(({ memberId, state }) => [
       timeout("session", memberId),
@@ -26,8 +30,8 @@ export function timersOf(group: Group | null): readonly Timeout[] {
   return timers
 }
 
-/** One of `timersOf` is over. */
-export function expire(op: Operation, { timer, memberIds }: Timeout): void {
+/** One of `listTimers` is over. */
+export function expire(op: GroupOperation, { timer, memberIds }: GroupTimeout): void {
   const { group } = op
   if (group === null) return
   if (group.type === "consumer") fenceMembers(op, group, memberIds)
@@ -42,8 +46,12 @@ export function expire(op: Operation, { timer, memberIds }: Timeout): void {
   }
 }
 
-/** How long one of `timersOf` runs, for a caller with a clock. */
-export function durationOf(group: Group, { timer, memberIds: [id = ""] }: Timeout, initialDelayMs: number): number {
+/** How long one of `listTimers` runs, for a caller with a clock. */
+export function computeTimerDuration(
+  group: GroupMetadata,
+  { timer, memberIds: [id = ""] }: GroupTimeout,
+  initialDelayMs: number,
+): number {
   const profile = group.members.find(({ memberId }) => memberId === id)?.profile
   if (timer === "session") return profile?.sessionMs ?? 0
   if (group.type === "consumer") return profile?.rebalanceMs ?? 0
@@ -56,7 +64,7 @@ export function durationOf(group: Group, { timer, memberIds: [id = ""] }: Timeou
 }
 
 /** A timer starts again when its name changes. So a new generation renews the sessions of all members, even of absent ones. */
-export function timerName(group: Group, { timer, memberIds: [id] }: Omit<Timeout, "kind">): string {
+export function timerName(group: GroupMetadata, { timer, memberIds: [id] }: Omit<GroupTimeout, "kind">): string {
   if (timer === "pendingId") return `${timer} ${id}`
   if (group.type === "classic")
     return `${timer} ${group.generation} ${timer === "session" ? id : (group.delay?.extensions ?? 0)}`
@@ -64,7 +72,7 @@ export function timerName(group: Group, { timer, memberIds: [id] }: Omit<Timeout
 }
 
 /** Whether a request with this outcome restarts the session timer of its member. */
-export function renewsSession({ type }: Group, input: GroupInput<unknown>, error: GroupError): boolean {
+export function renewsSession({ type }: GroupMetadata, input: GroupInput<unknown>, error: GroupError): boolean {
   if (error !== "NONE") return error === "REBALANCE_IN_PROGRESS" && input.kind === "Heartbeat"
   if (input.kind === "OffsetCommit") return type === "classic" && !input.isTransactional
   if (input.kind === "ConsumerGroupHeartbeat") return input.memberEpoch >= 0

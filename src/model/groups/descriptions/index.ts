@@ -4,12 +4,12 @@ import type { BrokerId } from "../../broker/ids.ts"
 import { indexOf } from "../../broker/names.ts"
 import { type ActionDescriptions, describeAction, joinWithAnd, type TimelinePart } from "../../story-parts.ts"
 import { nextCall } from "../actions/coordinator.ts"
-import { seenIn } from "../consumer/process.ts"
-import type { Group } from "../coordinator/group.ts"
+import { viewConsumer } from "../consumer/process.ts"
+import type { GroupMetadata } from "../coordinator/group.ts"
 import { recordName } from "../history.ts"
-import { type Consumer, type Grouped, type GroupWorld, groupAt } from "../state.ts"
-import { consumerNews, groupNews } from "./news.ts"
-import { groupPlace, groupReasons } from "./reasons.ts"
+import { type GroupConsumer, type GroupModelState, type GroupSetup, groupAt } from "../state.ts"
+import { describeConsumerChanges, describeGroupChanges } from "./news.ts"
+import { describeGroupViolation, explainGroupViolation } from "./reasons.ts"
 
 /** The column of a coordinator without a broker number. It is `group` beside a transaction coordinator. */
 type Lane = "coordinator" | "group"
@@ -21,7 +21,7 @@ function subjectOf(lane: Lane, broker: BrokerId | undefined): string {
   return lane === "group" ? "the group coordinator" : "the coordinator"
 }
 
-const deeds: ActionDescriptions = {
+const actionDescriptions: ActionDescriptions = {
   StartConsumer: ["consumer {consumer}", "starts"],
   CloseConsumer: ["consumer {consumer}", "closes"],
   CrashConsumer: ["consumer {consumer}", "crashes"],
@@ -59,53 +59,61 @@ const deeds: ActionDescriptions = {
 }
 
 /** What a trace shows of a group. Each consumer has a column. */
-export const groupStory = (
-  world: GroupWorld,
+export const createGroupTimeline = (
+  setup: GroupSetup,
   lane: Lane = "coordinator",
-): TimelinePart<Grouped> & Pick<Story<Grouped>, "summary"> => ({
+): TimelinePart<GroupModelState> & Pick<Story<GroupModelState>, "summary"> => ({
   summary: (state) =>
     Object.fromEntries([
-      ...world.names.map((name) => [`consumer ${name}`, consumerCell(world, state.consumers[name] as Consumer)]),
-      ...world.log.brokers.map((broker) => [laneOf(lane, broker), groupCell(groupAt(state, broker).group)]),
+      ...setup.names.map((name) => [`consumer ${name}`, formatConsumer(setup, state.consumers[name] as GroupConsumer)]),
+      ...setup.log.brokers.map((broker) => [laneOf(lane, broker), formatGroup(groupAt(state, broker).group)]),
     ]),
   happenings: (before, after, step) => [
-    ...deedOf(world, lane, before, after, step),
-    ...world.log.brokers.flatMap((broker) =>
+    ...describeChosenAction(setup, lane, before, after, step),
+    ...setup.log.brokers.flatMap((broker) =>
       (before.groupCoordinators[broker] && after.groupCoordinators[broker]
-        ? groupNews(groupAt(before, broker), groupAt(after, broker))
+        ? describeGroupChanges(groupAt(before, broker), groupAt(after, broker))
         : []
       ).map((does) => ({ who: subjectOf(lane, broker), does })),
     ),
-    ...world.names.flatMap((name) =>
-      consumerNews(seenIn(world, before, name), seenIn(world, after, name), step).map((does) => ({
-        who: `consumer ${name}`,
-        does,
-      })),
+    ...setup.names.flatMap((name) =>
+      describeConsumerChanges(viewConsumer(setup, before, name), viewConsumer(setup, after, name), step).map(
+        (does) => ({
+          who: `consumer ${name}`,
+          does,
+        }),
+      ),
     ),
   ],
-  place: (_state, where, property) => groupPlace(where, property),
-  reasons: (state, where, property) => groupReasons(world, state, where, property),
+  place: (_state, where, property) => describeGroupViolation(where, property),
+  reasons: (state, where, property) => explainGroupViolation(setup, state, where, property),
   legend:
     "A consumer's column has the partitions that it owns. g2 is generation 2 of a classic group, and e2 is epoch 2 of KIP-848. orders-0@1 is the record at offset 1.",
 })
 
 /** The record that a consumer has polled and not finished. */
-export const recordInHand = ({ consumers }: Grouped, consumer: string): string =>
+export const describePolledRecord = ({ consumers }: GroupModelState, consumer: string): string =>
   consumers[consumer]?.tasks.flatMap((task) => ("offset" in task ? recordName(task) : []))[0] ?? "a record"
 
-function consumerCell({ config }: GroupWorld, { status, owned }: Consumer): string {
+function formatConsumer({ config }: GroupSetup, { status, owned }: GroupConsumer): string {
   const names = Object.keys(config.kafka.topics).length > 1 ? owned : owned.map((one) => `p${indexOf(one)}`)
   return [...(status === "running" || status === "new" ? [] : [status]), ...names].join(" ") || "-"
 }
 
-function groupCell(group: Group | null): string {
+function formatGroup(group: GroupMetadata | null): string {
   if (group === null) return ""
   return group.type === "classic"
     ? `g${group.generation} ${group.state.replace("Rebalance", "")}`
     : `e${group.groupEpoch}`
 }
 
-function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grouped, step: Step): readonly Happening[] {
+function describeChosenAction(
+  { config }: GroupSetup,
+  lane: Lane,
+  before: GroupModelState,
+  after: GroupModelState,
+  step: Step,
+): readonly Happening[] {
   const choice = step.choice as { readonly consumer?: string; readonly broker?: BrokerId; readonly lost?: number }
   const { consumer = "", broker, lost } = choice
   const connection = before.connections[consumer]
@@ -114,8 +122,8 @@ function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grou
     request: connection?.calls[0]?.request.kind ?? "request",
     late: connection?.late?.kind ?? "request",
     topics: joinWithAnd(after.consumers[consumer]?.topics ?? []),
-    record: recordInHand(before, consumer),
-    polled: recordInHand(after, consumer),
+    record: describePolledRecord(before, consumer),
+    polled: describePolledRecord(after, consumer),
     limit: config.consumers[consumer]?.client === "kafkajs" ? "its session timeout" : "max.poll.interval.ms",
     lacking: lost ? ", which lacks the end of the log" : ", which has the whole log",
   }
@@ -126,8 +134,8 @@ function deedOf({ config }: GroupWorld, lane: Lane, before: Grouped, after: Grou
     HandleLateGroupRequest: { from: client, to: server, says: fields.late },
     ReceiveGroupAnswer: { from: server, to: client, says: `${fields.request} response` },
   }[step.action]
-  return describeAction(deeds, { ...step, choice: { ...choice, ...fields } }).map((deed) => ({
-    ...deed,
+  return describeAction(actionDescriptions, { ...step, choice: { ...choice, ...fields } }).map((description) => ({
+    ...description,
     ...(arrow && { arrow }),
   }))
 }

@@ -2,24 +2,24 @@ import { sameData } from "../../../engine/data.ts"
 import type { Step } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { joinWithAnd, selectWhere } from "../../story-parts.ts"
-import { holdersIn } from "../codec.ts"
-import type { Seen } from "../consumer/process.ts"
-import { type Group, type Offsets, partitionsIn } from "../coordinator/group.ts"
+import { listHolders } from "../codec.ts"
+import type { ConsumerView } from "../consumer/process.ts"
+import { type GroupMetadata, type OffsetsByPartition, partitionsIn } from "../coordinator/group.ts"
 import type { GroupEntry } from "../coordinator/records.ts"
 import { consumerOf, without } from "../state.ts"
 
-const offsetsText = (offsets: Offsets, partitions: readonly PartitionName[]): string =>
+const formatOffsets = (offsets: OffsetsByPartition, partitions: readonly PartitionName[]): string =>
   joinWithAnd(partitions.map((one) => `offset ${offsets[one]} of ${one}`))
 
 /** What a coordinator has changed, as clauses without their subject. */
-export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): readonly string[] {
-  const old = holdersIn(before.group)
-  const now = holdersIn(group)
+export function describeGroupChanges(before: GroupEntry, { group, offsets }: GroupEntry): readonly string[] {
+  const old = listHolders(before.group)
+  const now = listHolders(group)
   const oldIds = old.map(({ memberId }) => memberId)
   const ids = now.map(({ memberId }) => memberId)
   const gone = without(oldIds, ids).map(consumerOf)
-  const come = without(ids, oldIds).map(consumerOf)
-  const stateOf = (one: Group | null): string | undefined => (one?.type === "classic" ? one.state : undefined)
+  const added = without(ids, oldIds).map(consumerOf)
+  const stateOf = (one: GroupMetadata | null): string | undefined => (one?.type === "classic" ? one.state : undefined)
   const committed = partitionsIn(offsets).filter((one) => offsets[one] !== before.offsets[one])
   const shares = now.flatMap(({ memberId, held }) => {
     const had = old.find((one) => one.memberId === memberId)?.held ?? []
@@ -37,19 +37,23 @@ export function groupNews(before: GroupEntry, { group, offsets }: GroupEntry): r
         `converts the group to ${group?.type === "classic" ? "the classic protocol" : "KIP-848"}`,
       ],
       [gone.length > 0, `removes ${joinWithAnd(gone)}`],
-      [come.length > 0, `admits ${joinWithAnd(come)}`],
+      [added.length > 0, `admits ${joinWithAnd(added)}`],
       [stateOf(group) === "PreparingRebalance" && stateOf(before.group) !== stateOf(group), "begins a rebalance"],
-      [committed.length > 0, `stores ${offsetsText(offsets, committed)}`],
+      [committed.length > 0, `stores ${formatOffsets(offsets, committed)}`],
     ),
     ...shares,
   ]
 }
 
 /** What has changed in a consumer. */
-export function consumerNews(before: Seen, { own, connection, settings }: Seen, { action }: Step): readonly string[] {
+export function describeConsumerChanges(
+  before: ConsumerView,
+  { own, connection, settings }: ConsumerView,
+  { action }: Step,
+): readonly string[] {
   const [call] = before.connection.calls
-  const isAnswered = action === "ReceiveGroupAnswer" && !sameData(before.connection.calls, connection.calls)
-  const { error = "NONE", offsets } = isAnswered && typeof call?.response === "object" ? call.response : {}
+  const hasResponse = action === "ReceiveGroupAnswer" && !sameData(before.connection.calls, connection.calls)
+  const { error = "NONE", offsets } = hasResponse && typeof call?.response === "object" ? call.response : {}
   const gained = without(own.owned, before.own.owned)
   const gone = without(before.own.owned, own.owned)
   const started = without(partitionsIn(own.positions), partitionsIn(before.own.positions))
@@ -74,6 +78,6 @@ export function consumerNews(before: Seen, { own, connection, settings }: Seen, 
       started.some((one) => offsets && !(one in offsets)),
       `finds no committed offset, and resets to ${settings.offsetReset}`,
     ],
-    [started.length > 0, `starts at ${offsetsText(own.positions, started)}`],
+    [started.length > 0, `starts at ${formatOffsets(own.positions, started)}`],
   )
 }

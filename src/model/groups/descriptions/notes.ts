@@ -4,19 +4,19 @@ import { type GroupsConfig, shareAssignor } from "../config.ts"
 const clientNames = { java: "Kafka's Java client", librdkafka: "librdkafka", kafkajs: "kafkajs" }
 
 /** A verdict names the clients that it is about, and the consumers that cannot all be members. */
-export function notesOnClients(config: GroupsConfig): readonly string[] {
+export function describeClients(config: GroupsConfig): readonly string[] {
   const all = Object.values(config.consumers)
   const clients = joinWithAnd([...new Set(all.map(({ client }) => clientNames[client]))])
   return [
     all.every(({ client }) => client === "java")
       ? `The consumers behave like ${clients}. Other clients commit at other moments.`
       : `The consumers commit and time out like ${clients}. Their error handling and retries follow Kafka's Java client.`,
-    ...conflictsIn(config),
+    ...describeConflicts(config),
   ]
 }
 
 /** A consumer can fail before the first step of a run, where no goal sees it. */
-function conflictsIn(config: GroupsConfig): readonly string[] {
+function describeConflicts(config: GroupsConfig): readonly string[] {
   const { consumers, group } = config
   const names = Object.keys(consumers).sort()
   const first = names.filter((name) => consumers[name]?.starts === "first")

@@ -1,8 +1,8 @@
 import type { Where } from "../../../engine/property.ts"
 import { fillTemplate } from "../../story-parts.ts"
-import { type Grouped, type GroupWorld, latestGroup } from "../state.ts"
+import { type GroupModelState, type GroupSetup, latestGroup } from "../state.ts"
 
-const places: Readonly<Record<string, string>> = {
+const violationTemplates: Readonly<Record<string, string>> = {
   "one-holder": "The coordinator has assigned {partition} to both {consumer} and {other}",
   "one-holder-per-epoch": "{partition} has had two owners in epoch {epoch}",
   "members-do-not-overlap": "Consumers {consumer} and {other} are both members, and both own {partition}",
@@ -23,12 +23,17 @@ const places: Readonly<Record<string, string>> = {
   "groups-settle": "{what}",
 }
 
-export const groupPlace = (where: Where, property: string): string | undefined =>
-  fillTemplate(places[property] ?? "{none}", where)
+export const describeGroupViolation = (where: Where, property: string): string | undefined =>
+  fillTemplate(violationTemplates[property] ?? "{none}", where)
 
 /** The cause and the fix, where a user's own settings violate a property. */
-export function groupReasons(world: GroupWorld, state: Grouped, where: Where, property: string): readonly string[] {
-  const { consumers } = world.config
+export function explainGroupViolation(
+  setup: GroupSetup,
+  state: GroupModelState,
+  where: Where,
+  property: string,
+): readonly string[] {
+  const { consumers } = setup.config
   if (property === "evictions-end")
     return [
       "The handler is so slow that the consumer is out of the group before it can commit. The next owner gets the same record, so with such handlers the group rebalances forever.",
@@ -36,13 +41,13 @@ export function groupReasons(world: GroupWorld, state: Grouped, where: Where, pr
         ? "Fix: call heartbeat() in the handler, or raise sessionTimeout. To check that: --set handler=quick"
         : "Fix: raise max.poll.interval.ms above the time needed to process one poll's records, or lower max.poll.records. To check that: --set handler=quick",
     ]
-  if (property === "groups-settle" && String(where.what).startsWith("Nobody owns") && hasMixedKafkajs(world, state))
+  if (property === "groups-settle" && String(where.what).startsWith("Nobody owns") && hasMixedKafkajs(setup, state))
     return [
       "A kafkajs leader assigns only its own topics, and to all members. Each member ignores the topics that it has not subscribed to.",
       "Fix: subscribe all members to the same topics, or use one group id for each subscription.",
     ]
   if (property !== "groups-skip-nothing") return []
-  const isCommitted = String(where.partition) in (latestGroup(world, state)?.offsets ?? {})
+  const isCommitted = String(where.partition) in (latestGroup(setup, state)?.offsets ?? {})
   const all = Object.values(consumers)
   if (isCommitted && all.some(({ client, autoCommit }) => client === "librdkafka" && autoCommit))
     return [
@@ -62,7 +67,7 @@ export function groupReasons(world: GroupWorld, state: Grouped, where: Where, pr
     : []
 }
 
-function hasMixedKafkajs({ names, config }: GroupWorld, { consumers }: Grouped): boolean {
+function hasMixedKafkajs({ names, config }: GroupSetup, { consumers }: GroupModelState): boolean {
   const running = names.filter(
     (name) => config.consumers[name]?.client === "kafkajs" && consumers[name]?.status === "running",
   )

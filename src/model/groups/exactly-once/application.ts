@@ -1,23 +1,23 @@
 import type { Draft } from "immer"
 import type { Action, Visible } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { offsetsLog, type Result } from "../../transactions/entries.ts"
+import { offsetsLog, type TxnResult } from "../../transactions/entries.ts"
 import { crashProducer } from "../../transactions/producer/actions.ts"
 import { begin, initialise } from "../../transactions/producer/next-request.ts"
-import type { Producer } from "../../transactions/state.ts"
+import type { TxnProducer } from "../../transactions/state.ts"
 import { producerCall } from "../../transactions/transactions.ts"
-import { decisionAt, isServing, viewAt } from "../actions/runtime.ts"
-import { dropPositions, giveUp, offsetFetchOf } from "../consumer/positions.ts"
-import { endAbruptly, type Process, type Seen } from "../consumer/process.ts"
+import { createShardView, isServing, previewDecisionAt } from "../actions/runtime.ts"
+import { buildOffsetFetch, dropPositions, releasePartitions } from "../consumer/positions.ts"
+import { type ConsumerProcess, type ConsumerView, endAbruptly } from "../consumer/process.ts"
 import { consumerAction, protocolOf } from "../consumer/thread.ts"
 import type { PendingCommit } from "../coordinator/records.ts"
 import { checkPendingCommit } from "../coordinator/runtime.ts"
-import { type Consumer, type Grouped, groupId } from "../state.ts"
+import { type GroupConsumer, type GroupModelState, groupId } from "../state.ts"
 import type { ExactlyOnceConfig } from "./config.ts"
 import {
-  type Application,
-  type ExactlyOnce,
-  type ExactlyOnceWorld,
+  type ExactlyOnceApplication,
+  type ExactlyOnceSetup,
+  type ExactlyOnceState,
   newApplication,
   outputLog,
   producerOf,
@@ -30,55 +30,57 @@ interface Input {
   readonly offset: number
 }
 
-const stateOf = ({ state }: Seen): Visible<ExactlyOnce> => state as ExactlyOnce
-const draftOf = ({ draft }: Process): Draft<ExactlyOnce> => draft as Draft<ExactlyOnce>
-const applicationOf = (it: Seen): Application => stateOf(it).applications[it.name] as Application
-const producerIn = (world: ExactlyOnceWorld, it: Seen): Producer =>
-  stateOf(it).producers[producerOf(world, it.name)] as Producer
-const isStarted = ({ status }: Producer): boolean => status !== "absent" && status !== "crashed"
+const stateOf = ({ state }: ConsumerView): Visible<ExactlyOnceState> => state as ExactlyOnceState
+const draftOf = ({ draft }: ConsumerProcess): Draft<ExactlyOnceState> => draft as Draft<ExactlyOnceState>
+const applicationOf = (it: ConsumerView): ExactlyOnceApplication =>
+  stateOf(it).applications[it.name] as ExactlyOnceApplication
+const producerIn = (setup: ExactlyOnceSetup, it: ConsumerView): TxnProducer =>
+  stateOf(it).producers[producerOf(setup, it.name)] as TxnProducer
+const isStarted = ({ status }: TxnProducer): boolean => status !== "absent" && status !== "crashed"
 
 /** What the application does between two polls. */
-export function applicationActions(world: ExactlyOnceWorld): readonly Action<Grouped>[] {
+export function applicationActions(setup: ExactlyOnceSetup): readonly Action<GroupModelState>[] {
   const cites = ["offsets.application"]
-  const hasInput = (it: Seen): boolean => it.own.tasks[0]?.does === "process" && applicationOf(it).transaction === null
+  const hasInput = (it: ConsumerView): boolean =>
+    it.own.tasks[0]?.does === "process" && applicationOf(it).transaction === null
   return [
-    consumerAction(world, "InitTransactions", {
+    consumerAction(setup, "InitTransactions", {
       kind: "protocol",
       cites: ["transactions.init-producer-id"],
-      guard: (it) => !isStarted(producerIn(world, it)) && !stateOf(it).calls[producerCall(producerOf(world, it.name))],
-      effect: (it) => initialise(world.transactions, draftOf(it), producerOf(world, it.name)),
+      guard: (it) => !isStarted(producerIn(setup, it)) && !stateOf(it).calls[producerCall(producerOf(setup, it.name))],
+      effect: (it) => initialise(setup.transactions, draftOf(it), producerOf(setup, it.name)),
     }),
-    consumerAction(world, "ProcessAndCommit", {
+    consumerAction(setup, "ProcessAndCommit", {
       kind: "protocol",
       cites: [...cites, "offsets.in-transaction", "offsets.group-metadata"],
       guard: hasInput,
-      effect: (it) => beginProcessing(world, it, "commit"),
+      effect: (it) => beginProcessing(setup, it, "commit"),
     }),
-    consumerAction(world, "ProcessAndAbort", {
+    consumerAction(setup, "ProcessAndAbort", {
       kind: "fault",
       spends: "applicationAborts",
       cites,
       guard: hasInput,
-      effect: (it) => beginProcessing(world, it, "abort"),
+      effect: (it) => beginProcessing(setup, it, "abort"),
     }),
-    consumerAction(world, "EndProcessing", {
+    consumerAction(setup, "EndProcessing", {
       kind: "protocol",
       cites: ["offsets.rewind"],
       guard: (it) => (applicationOf(it).transaction ?? "open") !== "open",
-      effect: (it) => endProcessing(world, it),
+      effect: (it) => endProcessing(setup, it),
     }),
-    consumerAction(world, "StopApplication", {
+    consumerAction(setup, "StopApplication", {
       kind: "protocol",
       cites,
-      guard: (it) => producerIn(world, it).status === "failed",
+      guard: (it) => producerIn(setup, it).status === "failed",
       effect: (it) => endAbruptly(it, "failed"),
     }),
   ]
 }
 
 /** Without a listener, a fenced KIP-848 consumer needs no poll to lose its partitions (AbstractMembershipManager.transitionToFenced). */
-export const rejoinInBackground = (world: ExactlyOnceWorld, config: ExactlyOnceConfig): Action<Grouped> =>
-  consumerAction(world, "RejoinInBackground", {
+export const rejoinInBackground = (setup: ExactlyOnceSetup, config: ExactlyOnceConfig): Action<GroupModelState> =>
+  consumerAction(setup, "RejoinInBackground", {
     kind: "protocol",
     cites: ["offsets.fenced-rejoin"],
     guard({ name, own, settings }) {
@@ -86,13 +88,13 @@ export const rejoinInBackground = (world: ExactlyOnceWorld, config: ExactlyOnceC
       return isFenced && own.tasks[0]?.does === "process" && !config.consumers[name]?.listener && !waitsForPoll(config)
     },
     effect(it) {
-      giveUp(it, it.own.owned)
+      releasePartitions(it, it.own.owned)
       protocolOf(it).rebalance(it)
     },
   })
 
 /** The TxnOffsetCommit after an input (sendOffsetsToTransaction). */
-function commitAfter(world: ExactlyOnceWorld, it: Seen, input: Input): PendingCommit {
+function buildPendingCommit(setup: ExactlyOnceSetup, it: ConsumerView, input: Input): PendingCommit {
   const { memberId, generation } = applicationOf(it).metadata
   const offset = input.offset + 1
   const from = { memberId, generation, instanceId: it.settings.instanceId ?? null }
@@ -102,22 +104,22 @@ function commitAfter(world: ExactlyOnceWorld, it: Seen, input: Input): PendingCo
     ...from,
     offsets: { [input.partition]: offset },
   } as const
-  return { kind: "offset", offset, member: producerOf(world, it.name), generation, groupId, commit }
+  return { kind: "offset", offset, member: producerOf(setup, it.name), generation, groupId, commit }
 }
 
-function beginProcessing(world: ExactlyOnceWorld, it: Process, result: Result): void {
+function beginProcessing(setup: ExactlyOnceSetup, it: ConsumerProcess, result: TxnResult): void {
   const input = it.own.tasks[0] as Input
   const output = { kind: "record", value: 1, input: input.offset, source: input.partition } as const
   const writes = [
     { partition: outputLog, payload: output },
-    { partition: offsetsLog, payload: { ...commitAfter(world, it, input), value: 2 } },
+    { partition: offsetsLog, payload: { ...buildPendingCommit(setup, it, input), value: 2 } },
   ]
   Object.assign(applicationOf(it), { transaction: "open" })
-  begin(world.transactions, draftOf(it), producerOf(world, it.name), writes, result)
+  begin(setup.transactions, draftOf(it), producerOf(setup, it.name), writes, result)
 }
 
 /** An abort does not move the consumer back, so the application looks up the committed offset again. */
-function endProcessing({ transactions }: ExactlyOnceWorld, it: Process): void {
+function endProcessing({ transactions }: ExactlyOnceSetup, it: ConsumerProcess): void {
   const [input, ...tasks] = it.own.tasks
   const hasAborted = applicationOf(it).transaction === "abort"
   if (hasAborted && transactions.rules.afterAbort === "rewinds") dropPositions(it, [(input as Input).partition])
@@ -126,33 +128,36 @@ function endProcessing({ transactions }: ExactlyOnceWorld, it: Process): void {
 }
 
 /** Call it after each step of a consumer. Its group metadata may have changed, or its process may have ended. */
-export function followConsumer(world: ExactlyOnceWorld, draft: Draft<ExactlyOnce>, name: string): void {
-  const { status, phase, received, memberId, epoch } = draft.consumers[name] as Consumer
-  const producer = producerOf(world, name)
+export function followConsumer(setup: ExactlyOnceSetup, draft: Draft<ExactlyOnceState>, name: string): void {
+  const { status, phase, received, memberId, epoch } = draft.consumers[name] as GroupConsumer
+  const producer = producerOf(setup, name)
   // A classic consumer updates its metadata in the poll that applies the assignment (onJoinComplete).
-  if (phase === "stable" && (received === null || world.config.consumers[name]?.protocol === "consumer"))
+  if (phase === "stable" && (received === null || setup.config.consumers[name]?.protocol === "consumer"))
     Object.assign(draft.applications[name]?.metadata ?? {}, { memberId, generation: epoch })
-  if (status === "running" || status === "paused" || !isStarted(draft.producers[producer] as Producer)) return
+  if (status === "running" || status === "paused" || !isStarted(draft.producers[producer] as TxnProducer)) return
   crashProducer(draft, producer)
   draft.applications[name] = newApplication
 }
 
-type Condition = (world: ExactlyOnceWorld, it: Seen, partition: PartitionName) => boolean
+type Condition = (setup: ExactlyOnceSetup, it: ConsumerView, partition: PartitionName) => boolean
 
 /**
  * When the application holds its consumer back, by the consumer's action. It subscribes after `initTransactions()`. A retry that the
  * coordinator would refuse is no step, because otherwise the states would never end.
  */
-export const waitsWith: Readonly<Record<string, Condition>> = {
-  Rebalance: (world, it) => producerIn(world, it).identity === null,
-  FetchCommittedOffsets: (world, it) =>
-    decisionAt(world, it.state, 0, offsetFetchOf(world, it)).deferred.some(
+export const waitConditions: Readonly<Record<string, Condition>> = {
+  Rebalance: (setup, it) => producerIn(setup, it).identity === null,
+  FetchCommittedOffsets: (setup, it) =>
+    previewDecisionAt(setup, it.state, 0, buildOffsetFetch(setup, it)).deferred.some(
       (one) => "to" in one && one.unstable?.length,
     ),
-  PollRecord: (world, it, partition) =>
+  PollRecord: (setup, it, partition) =>
     applicationOf(it).hasAborted &&
-    (!isServing(world, it.state, 0) ||
-      checkPendingCommit(viewAt(world, it.state, 0), commitAfter(world, it, { partition, offset: 0 })) !== null),
+    (!isServing(setup, it.state, 0) ||
+      checkPendingCommit(
+        createShardView(setup, it.state, 0),
+        buildPendingCommit(setup, it, { partition, offset: 0 }),
+      ) !== null),
 }
 
 /** The fix of `background-rejoin`. */

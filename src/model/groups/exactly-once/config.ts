@@ -84,10 +84,12 @@ const sections = z.strictObject({
 export type ExactlyOnceConfig = z.output<typeof sections>
 
 /** Configuration of the model `exactly-once`. */
-export const exactlyOnceConfig = sections.superRefine((config, context) => checkConsumers(groupPart(config), context))
+export const exactlyOnceConfig = sections.superRefine((config, context) =>
+  checkConsumers(toGroupsConfig(config), context),
+)
 
 /** The group of the application. Its consumers never commit on their own. */
-export function groupPart({ kafka, group, consumers, budgets }: ExactlyOnceConfig): GroupsConfig {
+export function toGroupsConfig({ kafka, group, consumers, budgets }: ExactlyOnceConfig): GroupsConfig {
   const fixed = consumer.parse({ autoCommit: false, offsetReset: "earliest" })
   return {
     kafka,
@@ -99,7 +101,7 @@ export function groupPart({ kafka, group, consumers, budgets }: ExactlyOnceConfi
 }
 
 /** The rules of its transactions. The producers are numbered in the order of their consumers' names. */
-export const transactionPart = ({ transactions, consumers }: ExactlyOnceConfig): OneLogConfig["transactions"] => ({
+export const toTransactionRules = ({ transactions, consumers }: ExactlyOnceConfig): OneLogConfig["transactions"] => ({
   ...transactionsSection.parse({ application: "exactly-once" }),
   ...transactions,
   producers: Object.keys(consumers)

@@ -7,11 +7,11 @@ import {
   selectWhere,
   type TimelinePart,
 } from "../../story-parts.ts"
-import { oneLogStory } from "../../transactions/one-log/descriptions.ts"
-import { groupStory, recordInHand } from "../descriptions/index.ts"
-import { type ExactlyOnce, type ExactlyOnceWorld, producerOf } from "./world.ts"
+import { createOneLogTimeline } from "../../transactions/one-log/descriptions.ts"
+import { createGroupTimeline, describePolledRecord } from "../descriptions/index.ts"
+import { type ExactlyOnceSetup, type ExactlyOnceState, producerOf } from "./world.ts"
 
-const deeds: ActionDescriptions = {
+const actionDescriptions: ActionDescriptions = {
   InitTransactions: ["consumer {consumer}", "starts producer {producer}"],
   ProcessAndCommit: ["consumer {consumer}", "processes {record} with producer {producer}"],
   ProcessAndAbort: ["consumer {consumer}", "processes {record} with producer {producer}, but will abort"],
@@ -20,7 +20,7 @@ const deeds: ActionDescriptions = {
   StopApplication: ["consumer {consumer}", "gets the fatal error of producer {producer}"],
 }
 
-const places: Readonly<Record<string, string>> = {
+const violationTemplates: Readonly<Record<string, string>> = {
   "one-output-per-input": "{record} has two committed outputs",
   "offsets-follow-outputs": "The group has committed an offset beyond {record}, whose output is missing or aborted",
   "every-input-gets-an-output": "{record} never gets {what}",
@@ -30,34 +30,39 @@ const places: Readonly<Record<string, string>> = {
 const routine =
   /^(adds |begins t|appends a record|asks to commit|writes (Empty|Prepare|Complete)|accepts the InitProducerId.*no epoch|sends the \w+ marker|gets epoch|learns that|reports that|finds no committed)/
 
-const withoutRoutine = (story: TimelinePart<ExactlyOnce>): TimelinePart<ExactlyOnce> => ({
-  ...story,
+const withoutRoutine = (timeline: TimelinePart<ExactlyOnceState>): TimelinePart<ExactlyOnceState> => ({
+  ...timeline,
   happenings: (...given) =>
-    (story.happenings?.(...given) ?? []).map((one) => (routine.test(one.does) ? { ...one, isMinor: true } : one)),
+    (timeline.happenings?.(...given) ?? []).map((one) => (routine.test(one.does) ? { ...one, isMinor: true } : one)),
 })
 
 /** What a trace shows of the application, its group and its transactions. */
-export const exactlyOnceStory = (world: ExactlyOnceWorld): Story<ExactlyOnce> => {
-  const group = groupStory(world, "group")
-  const transactions = oneLogStory(world.transactions)
+export const createExactlyOnceTimeline = (setup: ExactlyOnceSetup): Story<ExactlyOnceState> => {
+  const group = createGroupTimeline(setup, "group")
+  const transactions = createOneLogTimeline(setup.transactions)
   // Both have a column `group`. The state of the group says more than its log.
-  return combineTimelines<ExactlyOnce>(applicationStory(world), withoutRoutine(group), withoutRoutine(transactions), {
-    summary: group.summary,
-  })
+  return combineTimelines<ExactlyOnceState>(
+    createApplicationTimeline(setup),
+    withoutRoutine(group),
+    withoutRoutine(transactions),
+    {
+      summary: group.summary,
+    },
+  )
 }
 
-const applicationStory = (world: ExactlyOnceWorld): TimelinePart<ExactlyOnce> => ({
+const createApplicationTimeline = (setup: ExactlyOnceSetup): TimelinePart<ExactlyOnceState> => ({
   happenings(before, _after, { action, choice }) {
     const { consumer = "" } = choice as { readonly consumer?: string }
-    const fields = { consumer, producer: producerOf(world, consumer), record: recordInHand(before, consumer) }
-    return describeAction(deeds, { action, choice: fields })
+    const fields = { consumer, producer: producerOf(setup, consumer), record: describePolledRecord(before, consumer) }
+    return describeAction(actionDescriptions, { action, choice: fields })
   },
-  place: (_state, where, property) => fillTemplate(places[property] ?? "{none}", where),
-  reasons: (_state, _where, property) => reasonsOf(world, property === "one-output-per-input"),
+  place: (_state, where, property) => fillTemplate(violationTemplates[property] ?? "{none}", where),
+  reasons: (_state, _where, property) => explainViolation(setup, property === "one-output-per-input"),
 })
 
 /** The settings that give up exactly-once processing. */
-const reasonsOf = ({ transactions: { rules } }: ExactlyOnceWorld, isRepeated: boolean): readonly string[] =>
+const explainViolation = ({ transactions: { rules } }: ExactlyOnceSetup, isRepeated: boolean): readonly string[] =>
   selectWhere(
     [
       isRepeated && rules.txnOffsetCommit === "anonymous",

@@ -7,16 +7,16 @@ import { selectPromptActions } from "../../network/prompt-groups.ts"
 import { inFixedOrder } from "../../schedule.ts"
 import { transactionLog } from "../../transactions/entries.ts"
 import { noTransactionHistory } from "../../transactions/history.ts"
-import { beforeTransactions, transactionActions, transactionComponents } from "../../transactions/layer.ts"
+import { initialTransactionState, transactionActions, transactionComponents } from "../../transactions/layer.ts"
 import { logActions } from "../../transactions/one-log/logs.ts"
-import { seenIn } from "../consumer/process.ts"
-import { beforeGroup, groupActions, groupComponents, withFirstConsumers } from "../layer.ts"
+import { viewConsumer } from "../consumer/process.ts"
+import { groupActions, groupComponents, initialGroupState, withFirstConsumers } from "../layer.ts"
 import { withResignations } from "../shared-log.ts"
 import { noGroupHistory } from "../state.ts"
-import { applicationActions, followConsumer, rejoinInBackground, waitsWith } from "./application.ts"
+import { applicationActions, followConsumer, rejoinInBackground, waitConditions } from "./application.ts"
 import { type ExactlyOnceConfig, promptInExactlyOnce } from "./config.ts"
-import { exactlyOnceStory } from "./descriptions.ts"
-import { type ExactlyOnce, type ExactlyOnceWorld, exactlyOnceWorld, newApplication } from "./world.ts"
+import { createExactlyOnceTimeline } from "./descriptions.ts"
+import { createExactlyOnceSetup, type ExactlyOnceSetup, type ExactlyOnceState, newApplication } from "./world.ts"
 
 /** The application takes the place of these actions. */
 const replaced = [
@@ -31,30 +31,34 @@ const replaced = [
 ]
 
 /** The model `exactly-once`: the models `consumer-groups` and `transactions`, joined by an application. */
-export function exactlyOnce(config: ExactlyOnceConfig): Model<ExactlyOnce> {
-  const world = exactlyOnceWorld(config)
-  const { transactions, names } = world
-  const all: readonly Action<ExactlyOnce>[] = [
-    ...inApplication(world, [...groupActions(world), ...applicationActions(world), rejoinInBackground(world, config)]),
+export function exactlyOnce(config: ExactlyOnceConfig): Model<ExactlyOnceState> {
+  const setup = createExactlyOnceSetup(config)
+  const { transactions, names } = setup
+  const all: readonly Action<ExactlyOnceState>[] = [
+    ...bindToApplication(setup, [
+      ...groupActions(setup),
+      ...applicationActions(setup),
+      rejoinInBackground(setup, config),
+    ]),
     ...transactionActions(transactions),
-    ...withResignations<ExactlyOnce>(world, logActions(transactions)),
+    ...withResignations<ExactlyOnceState>(setup, logActions(transactions)),
   ]
   const actions = inFixedOrder(all, []).filter(({ name }) => !replaced.includes(name))
   const empty = { leaderEpoch: 0, highWatermark: 0, entries: [] }
-  const cold: ExactlyOnce = {
-    ...beforeTransactions(transactions),
-    ...beforeGroup(world),
+  const cold: ExactlyOnceState = {
+    ...initialTransactionState(transactions),
+    ...initialGroupState(setup),
     applications: Object.fromEntries(names.map((name) => [name, newApplication])),
     logs: Object.fromEntries([transactionLog, ...transactions.partitions].map((partition) => [partition, empty])),
     budgets: config.budgets,
     history: { ...noTransactionHistory, ...noGroupHistory },
   }
-  const model: Model<ExactlyOnce> = {
+  const model: Model<ExactlyOnceState> = {
     name: "exactly-once",
     components: { ...transactionComponents, ...groupComponents, applications: "each", logs: "each" },
-    initial: withFirstConsumers(world, cold, actions),
+    initial: withFirstConsumers(setup, cold, actions),
     actions,
-    story: exactlyOnceStory(world),
+    story: createExactlyOnceTimeline(setup),
     symmetry: { none: "assignors sort consumers and partitions by name" },
   }
   const groups = config.prompt.map((kind) => ({ from: null, actions: promptInExactlyOnce[kind] }))
@@ -67,14 +71,17 @@ interface Choice {
 }
 
 /** The actions of a group whose consumers each share a thread and a process with a producer. */
-function inApplication(world: ExactlyOnceWorld, actions: readonly Action<ExactlyOnce>[]): Action<ExactlyOnce>[] {
-  const follow = (draft: Draft<ExactlyOnce>, consumer: string): void => followConsumer(world, draft, consumer)
+function bindToApplication(
+  setup: ExactlyOnceSetup,
+  actions: readonly Action<ExactlyOnceState>[],
+): Action<ExactlyOnceState>[] {
+  const follow = (draft: Draft<ExactlyOnceState>, consumer: string): void => followConsumer(setup, draft, consumer)
   return actions.map((one) => ({
     ...one,
     guard: (state, choice: Choice) =>
       one.guard(state, choice) &&
-      !waitsWith[one.name]?.(world, seenIn(world, state, choice.consumer), choice.partition),
-    effect: inStages<ExactlyOnce, Partial<Choice>>((stages, choice) => {
+      !waitConditions[one.name]?.(setup, viewConsumer(setup, state, choice.consumer), choice.partition),
+    effect: inStages<ExactlyOnceState, Partial<Choice>>((stages, choice) => {
       stages.change(one.effect, choice)
       if (choice.consumer !== undefined) stages.change(follow, choice.consumer)
     }),

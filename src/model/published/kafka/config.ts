@@ -1,7 +1,7 @@
 import * as z from "zod"
 
-const upTo = (most: number, standard: number, about: string) =>
-  z.number().int().min(1).max(most).default(standard).describe(about)
+const upTo = (most: number, defaultValue: number, about: string) =>
+  z.number().int().min(1).max(most).default(defaultValue).describe(about)
 
 /** The bounds of the published specifications of replication: the constants of their modules. */
 export const publishedConfig = z.strictObject({

@@ -3,7 +3,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import type { PublishedConfig } from "./config.ts"
 import { excluding } from "./replica-sets.ts"
-import type { Choices, LeaderAndIsr, PublishedState } from "./state.ts"
+import type { LeaderAndIsr, PublishedState, ReplicationChoices } from "./state.ts"
 
 /**
  * The actions of the controller. It is no process of its own here: there are only its writes to ZooKeeper, and the
@@ -11,7 +11,7 @@ import type { Choices, LeaderAndIsr, PublishedState } from "./state.ts"
  */
 export function controllerActions(
   { maxLeaderEpoch }: PublishedConfig,
-  { replicas }: Choices,
+  { replicas }: ReplicationChoices,
 ): readonly Action<PublishedState>[] {
   /** It can elect any member of the ISR at any time, because leaders are also elected to balance load. */
   const electLeader = action<PublishedState, { replica: BrokerId }>("ControllerElectLeader", {

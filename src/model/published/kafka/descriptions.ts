@@ -5,23 +5,23 @@ import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
 import { type PublishedReplica, type PublishedState, replicaIn } from "./state.ts"
 
 /** What a trace of a published specification shows: the log of each replica, and the stored leader and ISR. */
-export const publishedStory: Story<PublishedState> = {
-  summary,
-  happenings,
+export const publishedTimeline: Story<PublishedState> = {
+  summary: summarise,
+  happenings: describeStep,
   legend: "r0, r1: records. leads: the replica believes that it is the leader. hw: its high watermark.",
 }
 
 const idsOf = ({ replicas }: PublishedState): readonly BrokerId[] => Object.keys(replicas).map(Number)
 
-const recordTexts = ({ log }: Pick<PublishedReplica, "log">): readonly string[] => log.map(({ id }) => `r${id}`)
+const formatRecords = ({ log }: Pick<PublishedReplica, "log">): readonly string[] => log.map(({ id }) => `r${id}`)
 
-function summary(state: PublishedState): Summary {
+function summarise(state: PublishedState): Summary {
   const { leader, isr, leaderEpoch } = state.quorum
   const replicas = idsOf(state).map((id) => {
     const replica = replicaIn(state, id)
     const role = replica.leader === id ? ["leads"] : []
     const watermark = replica.highWatermark > 0 ? [`hw ${replica.highWatermark}`] : []
-    return [`replica ${id}`, [...role, ...recordTexts(replica), ...watermark].join(" ") || "empty"]
+    return [`replica ${id}`, [...role, ...formatRecords(replica), ...watermark].join(" ") || "empty"]
   })
   return {
     ...Object.fromEntries(replicas),
@@ -37,7 +37,7 @@ const advances = ["replica {leader}", "advances its high watermark", "minor"] as
 const follows = ["replica {replica}", "learns of epoch {leaderEpoch}", "minor"] as const
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: ActionDescriptions = {
+const minorActionDescriptions: ActionDescriptions = {
   ControllerElectLeader: ["the controller", "elects replica {replica}", "minor"],
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],
   BecomeLeader: ["the leader of epoch {leaderEpoch}", "learns of its election", "minor"],
@@ -58,7 +58,7 @@ const quietSteps: ActionDescriptions = {
   FencedBecomeFollowerAndTruncate: follows,
 }
 
-function happenings(before: PublishedState, after: PublishedState, step: Step): readonly Happening[] {
+function describeStep(before: PublishedState, after: PublishedState, step: Step): readonly Happening[] {
   const was = before.quorum
   const is = after.quorum
   const isElected = is.leader !== null && is.leaderEpoch !== was.leaderEpoch && is.leader !== was.leader
@@ -69,14 +69,14 @@ function happenings(before: PublishedState, after: PublishedState, step: Step): 
       : []),
     ...was.isr.filter((id) => !is.isr.includes(id)).map((id) => ({ who: `replica ${id}`, does: "leaves the ISR" })),
     ...is.isr.filter((id) => !was.isr.includes(id)).map((id) => ({ who: `replica ${id}`, does: "joins the ISR" })),
-    ...idsOf(after).flatMap((id) => replicaNews(replicaIn(before, id), replicaIn(after, id), id)),
-    ...fetchIn(step),
-    ...describeAction(quietSteps, step),
+    ...idsOf(after).flatMap((id) => describeReplicaChanges(replicaIn(before, id), replicaIn(after, id), id)),
+    ...describeFetch(step),
+    ...describeAction(minorActionDescriptions, step),
   ]
 }
 
 /** A follower fetches in one step: no message is on its way. */
-function fetchIn({ action, choice }: Step): readonly Happening[] {
+function describeFetch({ action, choice }: Step): readonly Happening[] {
   const { leader, follower } = choice as { readonly leader?: BrokerId; readonly follower?: BrokerId }
   if (leader === undefined || follower === undefined || !/Fetch|Follower/.test(action)) return []
   const from = `replica ${leader}`
@@ -85,7 +85,7 @@ function fetchIn({ action, choice }: Step): readonly Happening[] {
   return [{ who: to, does: `fetches from ${from}`, isMinor: true, arrow: { from, to, says } }]
 }
 
-function replicaNews(was: PublishedReplica, is: PublishedReplica, id: BrokerId): readonly Happening[] {
+function describeReplicaChanges(was: PublishedReplica, is: PublishedReplica, id: BrokerId): readonly Happening[] {
   if (was === is) return []
   const leads = is.leader === id
   const { cut, added } = diffLogs(was.log, is.log, ({ id: record }) => `r${record}`)
@@ -97,5 +97,5 @@ function replicaNews(was: PublishedReplica, is: PublishedReplica, id: BrokerId):
     ...(added === "" ? [] : [`${leads ? "appends" : "replicates"} ${added}`]),
     ...(is.highWatermark > was.highWatermark && leads ? [`raises its high watermark to ${is.highWatermark}`] : []),
   ]
-  return does.map((deed) => ({ who: `replica ${id}`, does: deed }))
+  return does.map((description) => ({ who: `replica ${id}`, does: description }))
 }

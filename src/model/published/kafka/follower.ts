@@ -2,7 +2,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import { logEnd, truncateRecords } from "../../broker/replica/log.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { applyLeaderAndIsr } from "./leadership.ts"
-import { type Choices, type Pair, type PublishedState, replicaIn } from "./state.ts"
+import { type LeaderFollowerPair, type PublishedState, type ReplicationChoices, replicaIn } from "./state.ts"
 
 /** A replica, and the leader epoch of the LeaderAndIsr request that it receives. */
 interface LeaderAndIsrDelivery {
@@ -17,7 +17,7 @@ interface BecomeFollowerVariant {
   /** Whether the leader is ready for the follower. */
   isReady?(state: PublishedState, leader: BrokerId, leaderEpoch: number): boolean
   /** The offset to truncate to. The log is not truncated if this is left out. */
-  truncatesTo?(state: PublishedState, pair: Pair): number
+  truncatesTo?(state: PublishedState, pair: LeaderFollowerPair): number
 }
 
 /**
@@ -25,7 +25,7 @@ interface BecomeFollowerVariant {
  * step. The action is disabled if the request names no leader, or if the log would be truncated beyond its end.
  */
 export function becomeFollower(
-  { replicas, leaderEpochs }: Choices,
+  { replicas, leaderEpochs }: ReplicationChoices,
   { name, cites, isReady, truncatesTo }: BecomeFollowerVariant,
 ): Action<PublishedState> {
   return action<PublishedState, LeaderAndIsrDelivery>(name, {
@@ -54,15 +54,18 @@ export function becomeFollower(
 interface FetchVariant {
   readonly name: string
   readonly cites: readonly string[]
-  mayFetch(state: PublishedState, pair: Pair): boolean
+  mayFetch(state: PublishedState, pair: LeaderFollowerPair): boolean
 }
 
 /**
  * A follower appends the leader's next record to its own log, whatever the records before it, and takes over the high
  * watermark.
  */
-export const followerFetch = ({ pairs }: Choices, { name, cites, mayFetch }: FetchVariant): Action<PublishedState> =>
-  action<PublishedState, Pair>(name, {
+export const followerFetch = (
+  { pairs }: ReplicationChoices,
+  { name, cites, mayFetch }: FetchVariant,
+): Action<PublishedState> =>
+  action<PublishedState, LeaderFollowerPair>(name, {
     kind: "protocol",
     cites,
     choices: pairs,

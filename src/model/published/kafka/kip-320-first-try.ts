@@ -4,13 +4,13 @@ import type { PublishedConfig } from "./config.ts"
 import { becomeFollower, followerFetch } from "./follower.ts"
 import { leaderExpandIsr, leaderIncHighWatermark, leaderShrinkIsr } from "./leader.ts"
 import { isFollowing, presumesLeadership } from "./leadership.ts"
-import { published } from "./model.ts"
-import { type Choices, type Pair, type PublishedState, replicaIn } from "./state.ts"
+import { createPublishedModel } from "./model.ts"
+import { type LeaderFollowerPair, type PublishedState, type ReplicationChoices, replicaIn } from "./state.ts"
 import { hasReachedOwnEpoch, toEndOfAgreement } from "./truncation.ts"
 
 /** Kip320FirstTry: a follower fetches at once, and truncates when a fetch shows that the logs have diverged. */
 export const kip320FirstTry = (config: PublishedConfig): Model<PublishedState> =>
-  published("kafka/published/kip-320-first-try", config, (choices) => [
+  createPublishedModel("kafka/published/kip-320-first-try", config, (choices) => [
     leaderExpandIsr(choices, {
       name: "LeaderExpandIsrBetterFencing",
       cites: ["published.first-try-expand-isr"],
@@ -38,8 +38,8 @@ export const kip320FirstTry = (config: PublishedConfig): Model<PublishedState> =
   ])
 
 /** Truncates a follower whose log is longer than the leader's, or ends in another epoch. */
-const followerTruncate = ({ pairs }: Choices): Action<PublishedState> =>
-  action<PublishedState, Pair>("FollowerTruncate", {
+const followerTruncate = ({ pairs }: ReplicationChoices): Action<PublishedState> =>
+  action<PublishedState, LeaderFollowerPair>("FollowerTruncate", {
     kind: "protocol",
     cites: ["published.first-try-truncate"],
     choices: pairs,
@@ -48,7 +48,7 @@ const followerTruncate = ({ pairs }: Choices): Action<PublishedState> =>
     effect: (draft, pair) => truncateRecords(replicaIn(draft, pair.follower), toEndOfAgreement(draft, pair)),
   })
 
-function hasDiverged(state: PublishedState, pair: Pair): boolean {
+function hasDiverged(state: PublishedState, pair: LeaderFollowerPair): boolean {
   const { log: leaderLog } = replicaIn(state, pair.leader)
   const { log } = replicaIn(state, pair.follower)
   if (log.length > leaderLog.length) return true
@@ -57,7 +57,7 @@ function hasDiverged(state: PublishedState, pair: Pair): boolean {
 }
 
 /** Whether a follower's log reaches `end`, and its last record before that is from the same epoch as the leader's. */
-function isCaughtUpInEpoch(state: PublishedState, pair: Pair, end: number): boolean {
+function isCaughtUpInEpoch(state: PublishedState, pair: LeaderFollowerPair, end: number): boolean {
   if (!presumesLeadership(state, pair.leader) || !isFollowing(state, pair)) return false
   if (end === 0) return true
   const ours = replicaIn(state, pair.leader).log[end - 1]

@@ -4,13 +4,13 @@ import type { PublishedConfig } from "./config.ts"
 import { becomeFollower, followerFetch } from "./follower.ts"
 import { leaderExpandIsr, leaderIncHighWatermark, leaderShrinkIsr } from "./leader.ts"
 import { isFollowingEpoch, presumesLeadership } from "./leadership.ts"
-import { published } from "./model.ts"
+import { createPublishedModel } from "./model.ts"
 import { type PublishedState, replicaIn } from "./state.ts"
 import { hasReachedOwnEpoch, toEndOfAgreement } from "./truncation.ts"
 
 /** Kip320: leader and follower exchange records only in the same leader epoch. */
 export const kip320 = (config: PublishedConfig): Model<PublishedState> =>
-  published("kafka/published/kip-320", config, (choices) => [
+  createPublishedModel("kafka/published/kip-320", config, (choices) => [
     leaderExpandIsr(choices, {
       name: "FencedLeaderExpandIsr",
       cites: ["published.kip-320-expand-isr"],

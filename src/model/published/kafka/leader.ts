@@ -4,13 +4,13 @@ import type { BrokerId } from "../../broker/state.ts"
 import type { PublishedConfig } from "./config.ts"
 import { applyLeaderAndIsr, isTrueLeader, presumesLeadership, writeIsr } from "./leadership.ts"
 import { excluding, including } from "./replica-sets.ts"
-import { type Choices, type Pair, type PublishedState, replicaIn } from "./state.ts"
+import { type LeaderFollowerPair, type PublishedState, type ReplicationChoices, replicaIn } from "./state.ts"
 
 /** How one specification names an action of a leader, and the condition that a follower must meet. */
 interface LeaderVariant {
   readonly name: string
   readonly cites: readonly string[]
-  condition(state: PublishedState, pair: Pair): boolean
+  condition(state: PublishedState, pair: LeaderFollowerPair): boolean
 }
 
 type Leading = { readonly leader: BrokerId }
@@ -19,7 +19,7 @@ type Leading = { readonly leader: BrokerId }
  * A replica applies a request from a later epoch that makes it the leader. Its log and its high watermark stay the
  * same.
  */
-export const becomeLeader = ({ leaderEpochs }: Choices): Action<PublishedState> =>
+export const becomeLeader = ({ leaderEpochs }: ReplicationChoices): Action<PublishedState> =>
   action<PublishedState, { leaderEpoch: number }>("BecomeLeader", {
     kind: "protocol",
     cites: ["published.become-leader"],
@@ -35,7 +35,10 @@ export const becomeLeader = ({ leaderEpochs }: Choices): Action<PublishedState> 
   })
 
 /** Any replica that believes to be the leader appends a record from a producer. */
-export const leaderWrite = ({ logSize, maxRecords }: PublishedConfig, { replicas }: Choices): Action<PublishedState> =>
+export const leaderWrite = (
+  { logSize, maxRecords }: PublishedConfig,
+  { replicas }: ReplicationChoices,
+): Action<PublishedState> =>
   action<PublishedState, Leading>("LeaderWrite", {
     kind: "workload",
     cites: ["published.leader-write"],
@@ -53,10 +56,10 @@ export const leaderWrite = ({ logSize, maxRecords }: PublishedConfig, { replicas
 
 /** A leader removes a follower from the ISR. It can do so as soon as the specification allows it. */
 export const leaderShrinkIsr = (
-  { pairs }: Choices,
+  { pairs }: ReplicationChoices,
   { name, cites, condition }: LeaderVariant,
 ): Action<PublishedState> =>
-  action<PublishedState, Pair>(name, {
+  action<PublishedState, LeaderFollowerPair>(name, {
     kind: "fault",
     cites: [...cites, "published.leader-isr-write"],
     choices: pairs,
@@ -69,10 +72,10 @@ export const leaderShrinkIsr = (
 
 /** A leader adds a replica to the ISR. */
 export const leaderExpandIsr = (
-  { pairs }: Choices,
+  { pairs }: ReplicationChoices,
   { name, cites, condition }: LeaderVariant,
 ): Action<PublishedState> =>
-  action<PublishedState, Pair>(name, {
+  action<PublishedState, LeaderFollowerPair>(name, {
     kind: "protocol",
     cites: [...cites, "published.leader-isr-write"],
     choices: pairs,
@@ -88,7 +91,7 @@ export const leaderExpandIsr = (
  * that would inform the leader are no steps of their own.
  */
 export const leaderIncHighWatermark = (
-  { replicas }: Choices,
+  { replicas }: ReplicationChoices,
   { name, cites, condition }: LeaderVariant,
 ): Action<PublishedState> =>
   action<PublishedState, Leading>(name, {

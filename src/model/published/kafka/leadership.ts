@@ -1,17 +1,23 @@
 import type { Draft } from "immer"
 import type { BrokerId } from "../../broker/state.ts"
-import { type LeaderAndIsr, type Pair, type PublishedReplica, type PublishedState, replicaIn } from "./state.ts"
+import {
+  type LeaderAndIsr,
+  type LeaderFollowerPair,
+  type PublishedReplica,
+  type PublishedState,
+  replicaIn,
+} from "./state.ts"
 
 /** Whether a replica believes to be the leader. */
 export const presumesLeadership = (state: PublishedState, replica: BrokerId): boolean =>
   replicaIn(state, replica).leader === replica
 
 /** Whether a replica follows this leader. */
-export const isFollowing = (state: PublishedState, { leader, follower }: Pair): boolean =>
+export const isFollowing = (state: PublishedState, { leader, follower }: LeaderFollowerPair): boolean =>
   replicaIn(state, follower).leader === leader
 
 /** Whether two replicas agree on who leads, in the same leader epoch. */
-export const isFollowingEpoch = (state: PublishedState, pair: Pair): boolean =>
+export const isFollowingEpoch = (state: PublishedState, pair: LeaderFollowerPair): boolean =>
   presumesLeadership(state, pair.leader) &&
   isFollowing(state, pair) &&
   replicaIn(state, pair.follower).leaderEpoch === replicaIn(state, pair.leader).leaderEpoch

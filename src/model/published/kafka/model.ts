@@ -1,18 +1,24 @@
 import type { Action, Model } from "../../../engine/model.ts"
 import type { PublishedConfig } from "./config.ts"
 import { controllerActions } from "./controller.ts"
-import { publishedStory } from "./descriptions.ts"
+import { publishedTimeline } from "./descriptions.ts"
 import { becomeLeader, leaderWrite } from "./leader.ts"
-import { type Choices, choicesWithin, initialPartition, type PublishedState, publishedComponents } from "./state.ts"
+import {
+  initialPartition,
+  listChoices,
+  type PublishedState,
+  publishedComponents,
+  type ReplicationChoices,
+} from "./state.ts"
 import { replicasAreAlike } from "./symmetry.ts"
 
 /** A published specification: the common actions, and those in which this one differs. */
-export function published(
+export function createPublishedModel(
   name: string,
   config: PublishedConfig,
-  differing: (choices: Choices) => readonly Action<PublishedState>[],
+  differing: (choices: ReplicationChoices) => readonly Action<PublishedState>[],
 ): Model<PublishedState> {
-  const choices = choicesWithin(config)
+  const choices = listChoices(config)
   return {
     name,
     initial: initialPartition(config),
@@ -24,6 +30,6 @@ export function published(
       ...differing(choices),
     ],
     symmetry: [replicasAreAlike(choices.replicas)],
-    story: publishedStory,
+    story: publishedTimeline,
   }
 }

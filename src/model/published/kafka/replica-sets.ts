@@ -15,7 +15,7 @@ export const without = (replicas: readonly BrokerId[], others: readonly BrokerId
   replicas.filter((one) => !others.includes(one))
 
 /** The members that two sets share. */
-export const shared = (replicas: readonly BrokerId[], others: readonly BrokerId[]): BrokerId[] =>
+export const intersect = (replicas: readonly BrokerId[], others: readonly BrokerId[]): BrokerId[] =>
   replicas.filter((one) => others.includes(one))
 
 /** All subsets of a set, the empty one first. */

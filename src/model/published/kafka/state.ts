@@ -3,7 +3,7 @@ import type { BrokerId } from "../../broker/state.ts"
 import type { PublishedConfig } from "./config.ts"
 
 /** One record in a log. No other record has its id. */
-export interface LogEntry {
+export interface PublishedLogEntry {
   readonly id: number
   readonly epoch: number
 }
@@ -16,7 +16,7 @@ export interface LeaderAndIsr {
 
 /** A replica, with the leader and ISR that it has last received. The epoch is −1 before the first request. */
 export interface PublishedReplica extends LeaderAndIsr {
-  readonly log: readonly LogEntry[]
+  readonly log: readonly PublishedLogEntry[]
   readonly highWatermark: number
   readonly leaderEpoch: number
 }
@@ -36,14 +36,14 @@ export interface PublishedState {
 }
 
 /** The values that actions choose from, in a fixed order. */
-export interface Choices {
+export interface ReplicationChoices {
   readonly replicas: readonly BrokerId[]
   /** Every two replicas, once in each role. */
-  readonly pairs: readonly Pair[]
+  readonly pairs: readonly LeaderFollowerPair[]
   readonly leaderEpochs: readonly number[]
 }
 
-export interface Pair {
+export interface LeaderFollowerPair {
   readonly leader: BrokerId
   readonly follower: BrokerId
 }
@@ -59,7 +59,7 @@ export const publishedComponents: Components<PublishedState> = {
 export const replicaIds = (replicas: number): BrokerId[] => Array.from({ length: replicas }, (_, index) => index + 1)
 
 /** All values within the bounds. */
-export function choicesWithin({ replicas, maxLeaderEpoch }: PublishedConfig): Choices {
+export function listChoices({ replicas, maxLeaderEpoch }: PublishedConfig): ReplicationChoices {
   const ids = replicaIds(replicas)
   return {
     replicas: ids,

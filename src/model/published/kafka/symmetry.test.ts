@@ -35,7 +35,7 @@ const byParts = (record: Data, rename: (part: never) => unknown): object =>
   Object.assign({}, ...Object.entries(record).map(([name, part]) => rename({ [name]: part } as never)))
 
 /** A state in which two members of a symmetry have swapped their ids. */
-function renamed<S extends object>(
+function renameReplicas<S extends object>(
   { components }: Model<S>,
   { renaming }: Symmetry<S>,
   state: S,
@@ -67,8 +67,8 @@ function expectAlike<S extends object>(model: Model<S>): void {
     const b = replicaSet[index]
     const image: Image = (part) => (part === a ? b : part === b ? a : part) as typeof part
     for (const { state, next } of graph.values()) {
-      const other = graph.get(textOf(renamed(model, symmetry as Symmetry<S>, state, image)))
-      const images = next.map((text) => textOf(renamed(model, symmetry as Symmetry<S>, JSON.parse(text), image)))
+      const other = graph.get(textOf(renameReplicas(model, symmetry as Symmetry<S>, state, image)))
+      const images = next.map((text) => textOf(renameReplicas(model, symmetry as Symmetry<S>, JSON.parse(text), image)))
       expect(other?.next.toSorted()).toEqual(images.sort())
     }
   }

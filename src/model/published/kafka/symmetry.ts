@@ -4,14 +4,14 @@ import { replicaSet } from "./replica-sets.ts"
 import type { LeaderAndIsr, PublishedState } from "./state.ts"
 
 /** Renames the members of a set of replicas. */
-export const imagesOf = (replicas: readonly BrokerId[], image: Image): BrokerId[] =>
+export const renameIds = (replicas: readonly BrokerId[], image: Image): BrokerId[] =>
   replicaSet(replicas.map((replica) => image(replica)))
 
 /** Renames the leader and the ISR in a part of the state that has them. */
-const renamed = <T extends LeaderAndIsr>(part: T, image: Image): T => ({
+const renameReplicas = <T extends LeaderAndIsr>(part: T, image: Image): T => ({
   ...part,
   ...("leader" in part && { leader: image(part.leader) }),
-  ...("isr" in part && { isr: imagesOf(part.isr, image) }),
+  ...("isr" in part && { isr: renameIds(part.isr, image) }),
 })
 
 /** All replicas are interchangeable, because no action compares their ids. */
@@ -19,8 +19,8 @@ export const replicasAreAlike = (ids: readonly BrokerId[]): Symmetry<PublishedSt
   of: "replicas",
   members: ids,
   renaming: {
-    replicas: { entry: (name, image) => String(image(Number(name))), value: renamed },
-    requests: { value: renamed },
-    quorum: { whole: renamed },
+    replicas: { entry: (name, image) => String(image(Number(name))), value: renameReplicas },
+    requests: { value: renameReplicas },
+    quorum: { whole: renameReplicas },
   },
 })

@@ -1,24 +1,24 @@
 import { describe, expect, test } from "vitest"
 import { endOffsetForEpoch, epochsWith } from "../../broker/decisions/leader-epochs.ts"
 import type { EpochStart } from "../../broker/index.ts"
-import type { LogEntry } from "./state.ts"
+import type { PublishedLogEntry } from "./state.ts"
 import { endOfAgreement, epochEnd } from "./truncation.ts"
 
 const epochs = [0, 1, 2, 3]
 
 /** A log whose records have these epochs, and ids of their own. */
-const logOf = (...given: readonly number[]): LogEntry[] => given.map((epoch, id) => ({ id, epoch }))
+const logOf = (...given: readonly number[]): PublishedLogEntry[] => given.map((epoch, id) => ({ id, epoch }))
 
 /** Every log of up to four records. */
-const logs = [0, 1, 2, 3].reduce<LogEntry[][]>(
+const logs = [0, 1, 2, 3].reduce<PublishedLogEntry[][]>(
   (shorter) => [[], ...shorter.flatMap((log) => epochs.map((epoch) => [...log, { id: log.length, epoch }]))],
   [[]],
 )
 
-const isRising = (log: readonly LogEntry[]): boolean =>
+const isRising = (log: readonly PublishedLogEntry[]): boolean =>
   log.every(({ epoch }, offset) => epoch >= (log[offset - 1]?.epoch ?? 0))
 
-const startsOf = (log: readonly LogEntry[]): EpochStart[] =>
+const startsOf = (log: readonly PublishedLogEntry[]): EpochStart[] =>
   log.reduce<EpochStart[]>((starts, { epoch }, offset) => epochsWith(starts, epoch, offset), [])
 
 describe("where an epoch ends in a log", () => {

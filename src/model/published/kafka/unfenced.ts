@@ -4,16 +4,16 @@ import type { PublishedConfig } from "./config.ts"
 import { followerFetch } from "./follower.ts"
 import { leaderExpandIsr, leaderIncHighWatermark, leaderShrinkIsr } from "./leader.ts"
 import { isFollowing, presumesLeadership } from "./leadership.ts"
-import { published } from "./model.ts"
-import { type Choices, type Pair, type PublishedState, replicaIn } from "./state.ts"
+import { createPublishedModel } from "./model.ts"
+import { type LeaderFollowerPair, type PublishedState, type ReplicationChoices, replicaIn } from "./state.ts"
 
 /** Kafka before KIP-320: replicas exchange no leader epochs. These versions differ only in how a follower truncates. */
-export const unfenced = (
+export const createUnfencedModel = (
   name: string,
   config: PublishedConfig,
-  follow: (choices: Choices) => Action<PublishedState>,
+  follow: (choices: ReplicationChoices) => Action<PublishedState>,
 ): Model<PublishedState> =>
-  published(name, config, (choices) => [
+  createPublishedModel(name, config, (choices) => [
     leaderExpandIsr(choices, {
       name: "LeaderExpandIsr",
       cites: ["published.leader-expand-isr"],
@@ -40,6 +40,6 @@ export const unfenced = (
   ])
 
 /** Whether a follower's log reaches `end`, whatever its records. */
-const isCaughtUp = (state: PublishedState, pair: Pair, end: number): boolean =>
+const isCaughtUp = (state: PublishedState, pair: LeaderFollowerPair, end: number): boolean =>
   isFollowing(state, pair) &&
   (end === 0 || (end <= logEnd(replicaIn(state, pair.leader)) && end <= logEnd(replicaIn(state, pair.follower))))

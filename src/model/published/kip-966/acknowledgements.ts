@@ -1,30 +1,30 @@
-import type { Broker, Kip966Draft, LogRecord } from "./state.ts"
+import type { Kip966Broker, Kip966Draft, LogRecord } from "./state.ts"
 import { leoOf } from "./state.ts"
 
-type Leader = Pick<Broker, "log" | "firstWritten">
+type Leader = Pick<Kip966Broker, "log" | "firstWritten">
 
 /**
  * Responds to the producers of some records. A broker responds only for records that it has written since it began to lead,
  * and each producer gets one response.
  */
-export function answerProducers(
+export function respondToProducers(
   { seen }: Kip966Draft,
   { log, firstWritten }: Leader,
   from: number,
   to: number,
-  answer: "acked" | "refused",
+  response: "acked" | "refused",
 ): void {
   if (firstWritten === null) return
   const values = log
     .slice(Math.max(from, firstWritten) - 1, to)
     .map(({ value }) => value)
     .filter((value) => seen.sent.includes(value) && !seen.acked.includes(value) && !seen.refused.includes(value))
-  if (values.length > 0) seen[answer] = [...seen[answer], ...values].sort()
+  if (values.length > 0) seen[response] = [...seen[response], ...values].sort()
 }
 
 /** Refuses all writes that are not committed yet. */
-export function failPendingWrites(draft: Kip966Draft, leader: Leader & Pick<Broker, "hwm">): void {
-  answerProducers(draft, leader, leader.hwm, leoOf(leader) - 1, "refused")
+export function failPendingWrites(draft: Kip966Draft, leader: Leader & Pick<Kip966Broker, "hwm">): void {
+  respondToProducers(draft, leader, leader.hwm, leoOf(leader) - 1, "refused")
 }
 
 /** Lets consumers read everything below a high watermark. */

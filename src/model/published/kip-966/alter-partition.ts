@@ -1,70 +1,81 @@
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { replicaSet, subsets, without } from "../kafka/replica-sets.ts"
-import { eachBroker, type OfBroker } from "./choices.ts"
+import { eachBroker, type Kip966BrokerChoice } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
-import { eachPending, fromController, type OfMessage, toController } from "./controller-channels.ts"
+import { eachPending, fromController, type PendingMessageChoice, toController } from "./controller-channels.ts"
 import { raiseAfterIsrChange } from "./high-watermark.ts"
-import { type AlterPartitionRequest, type Messages, pending, receive, send, textOf, wasSent } from "./messages.ts"
-import { changePartition, type Elected, nextElr } from "./partition-change.ts"
-import { leadersFor, reassigned } from "./reassignment.ts"
+import {
+  formatMessage,
+  type Kip966AlterPartitionRequest,
+  type Kip966Messages,
+  pending,
+  receive,
+  send,
+  wasSent,
+} from "./messages.ts"
+import { changePartition, type Kip966ElectedLeader, nextElr } from "./partition-change.ts"
+import { completeReassignment, leadersFor } from "./reassignment.ts"
 import { forgetRequest, isApPending } from "./replica.ts"
 import {
-  type Broker,
-  type BrokerId,
-  type Brokers,
+  type BrokerSet,
   brokerIds,
   brokerIn,
+  type Kip966Broker,
+  type Kip966BrokerId,
+  type Kip966Partition,
   type Kip966State,
-  type Partition,
 } from "./state.ts"
 
 const requests = toController("AlterPartitionRequest")
-const answers = fromController("AlterPartitionResponse")
+const responses = fromController("AlterPartitionResponse")
 
-type Error = Messages["AlterPartitionResponse"]["error"]
+type Error = Kip966Messages["AlterPartitionResponse"]["error"]
 
 /** A leader requests another ISR from the controller. It waits for all old and new members before it has the response. */
 export function alterPartitionActions(config: Kip966Config): readonly Action<Kip966State>[] {
   /** Some members of the ISR may be slow. The others, and followers that have caught up, are the next ISR. */
-  const sendRequest = action<Kip966State, OfBroker & { readonly slow: Brokers }>("SendAlterPartitionRequest", {
-    kind: "protocol",
-    cites: ["published.kip-966-send-alter-partition-request"],
-    choices: eachBroker(config).flatMap(({ broker }) =>
-      subsets(without(brokerIds(config), [broker])).map((slow) => ({ broker, slow })),
-    ),
-    guard(state, { broker: id, slow }) {
-      const leader = brokerIn(state, id)
-      if (leader.partitionStatus !== "Leader" || leader.status !== "RUNNING" || isApPending(leader)) return false
-      if (slow.length > 0 && state.counters.leaderShrinkIsr >= config.leaderShrinkIsrLimit) return false
-      if (without(slow, leader.metadata.isr).length > 0) return false
-      const request = requestFor(id, leader, slow)
-      if (request.isr.join() === leader.metadata.isr.join()) return false
-      return !wasSent(state, requests(id), request) || errorOf(state, id, request, config) === null
+  const sendRequest = action<Kip966State, Kip966BrokerChoice & { readonly slow: BrokerSet }>(
+    "SendAlterPartitionRequest",
+    {
+      kind: "protocol",
+      cites: ["published.kip-966-send-alter-partition-request"],
+      choices: eachBroker(config).flatMap(({ broker }) =>
+        subsets(without(brokerIds(config), [broker])).map((slow) => ({ broker, slow })),
+      ),
+      guard(state, { broker: id, slow }) {
+        const leader = brokerIn(state, id)
+        if (leader.partitionStatus !== "Leader" || leader.status !== "RUNNING" || isApPending(leader)) return false
+        if (slow.length > 0 && state.counters.leaderShrinkIsr >= config.leaderShrinkIsrLimit) return false
+        if (without(slow, leader.metadata.isr).length > 0) return false
+        const request = buildRequest(id, leader, slow)
+        if (request.isr.join() === leader.metadata.isr.join()) return false
+        return !wasSent(state, requests(id), request) || validateRequest(state, id, request, config) === null
+      },
+      effect(draft, { broker: id, slow }) {
+        const leader = brokerIn(draft, id)
+        const request = buildRequest(id, leader as Kip966Broker, slow)
+        const { metadata } = leader
+        if (without(metadata.isr, request.isr).length > 0) draft.counters.leaderShrinkIsr += 1
+        metadata.maximalIsr = replicaSet([...request.isr, ...(config.pendingIsr === "oldAndNew" ? metadata.isr : [])])
+        leader.pendingAp = { epoch: metadata.partitionEpoch + 1, request } as never
+        send(draft, requests(id), request)
+      },
     },
-    effect(draft, { broker: id, slow }) {
-      const leader = brokerIn(draft, id)
-      const request = requestFor(id, leader as Broker, slow)
-      const { metadata } = leader
-      if (without(metadata.isr, request.isr).length > 0) draft.counters.leaderShrinkIsr += 1
-      metadata.maximalIsr = replicaSet([...request.isr, ...(config.pendingIsr === "oldAndNew" ? metadata.isr : [])])
-      leader.pendingAp = { epoch: metadata.partitionEpoch + 1, request } as never
-      send(draft, requests(id), request)
-    },
-  })
+  )
 
   /** The partition after a request. It can complete a reassignment. */
-  function next(partition: Partition, { isr }: Pick<AlterPartitionRequest, "isr">) {
+  function next(partition: Kip966Partition, { isr }: Pick<Kip966AlterPartitionRequest, "isr">) {
     const { adding, removing } = partition
     const rest = without(isr, removing)
     const isReassigned =
       adding.length + removing.length > 0 && without(adding, rest).length === 0 && rest.length >= config.minIsr
-    if (isReassigned) return reassigned(partition, rest, without(partition.replicas, removing), config)
+    if (isReassigned) return completeReassignment(partition, rest, without(partition.replicas, removing), config)
     const elr = nextElr(partition, isr, partition.replicas, config)
     return { ...partition, isr, elr, partitionEpoch: partition.partitionEpoch + 1 }
   }
 
-  const receiveRequest = action<Kip966State, OfMessage & { readonly elected: Elected }>(
+  const receiveRequest = action<Kip966State, PendingMessageChoice & { readonly elected: Kip966ElectedLeader }>(
     "ReceiveAlterPartitionRequest",
     {
       kind: "protocol",
@@ -72,7 +83,7 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
       choices: (state) =>
         brokerIds(config).flatMap((broker) =>
           pending(state, requests(broker)).flatMap((request, nth) => {
-            const isRefused = errorOf(state, broker, request, config) !== null
+            const isRefused = validateRequest(state, broker, request, config) !== null
             const leaders = isRefused ? [null] : leadersFor(state.partition, next(state.partition, request))
             return leaders.map((elected) => ({ broker, nth, elected }))
           }),
@@ -80,29 +91,30 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
       guard: () => true,
       effect(draft, { broker, nth, elected }) {
         const request = receive(draft, requests(broker), nth)
-        const error = errorOf(draft as Kip966State, broker, request, config)
-        if (error !== null) return send(draft, answers(broker), { request, error, partition: null })
-        const before = current(draft.partition) as Partition
+        const error = validateRequest(draft as Kip966State, broker, request, config)
+        if (error !== null) return send(draft, responses(broker), { request, error, partition: null })
+        const before = current(draft.partition) as Kip966Partition
         const changed = { ...next(before, request), leader: elected ?? before.leader }
         changePartition(draft, changed, config)
         const { replicas, isr, leader, leaderEpoch, partitionEpoch } = changed
         const partition = { replicas, isr, leader, leaderEpoch, partitionEpoch }
-        send(draft, answers(broker), { request, error, partition })
+        send(draft, responses(broker), { request, error, partition })
       },
     },
   )
 
   /** Only the response to the request that the leader waits for counts. After a refusal it has its old ISR. */
-  const receiveResponse = action<Kip966State, OfMessage>("ReceiveAlterPartitionResponse", {
+  const receiveResponse = action<Kip966State, PendingMessageChoice>("ReceiveAlterPartitionResponse", {
     kind: "protocol",
     cites: ["published.kip-966-receive-alter-partition-response"],
-    choices: eachPending(config, answers),
+    choices: eachPending(config, responses),
     guard(state, { broker: id, nth }) {
       const leader = brokerIn(state, id)
-      const answer = pending(state, answers(id))[nth]
-      if (answer === undefined || leader.partitionStatus !== "Leader" || leader.status !== "RUNNING") return false
-      if (!isApPending(leader) || textOf(leader.pendingAp.request) !== textOf(answer.request)) return false
-      const { partition } = answer
+      const response = pending(state, responses(id))[nth]
+      if (response === undefined || leader.partitionStatus !== "Leader" || leader.status !== "RUNNING") return false
+      if (!isApPending(leader) || formatMessage(leader.pendingAp.request) !== formatMessage(response.request))
+        return false
+      const { partition } = response
       return (
         partition === null ||
         (partition.partitionEpoch > leader.metadata.partitionEpoch &&
@@ -110,9 +122,9 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
       )
     },
     effect(draft, { broker: id, nth }) {
-      const { partition } = receive(draft, answers(id), nth)
+      const { partition } = receive(draft, responses(id), nth)
       const leader = brokerIn(draft, id)
-      const known = partition ?? (leader.metadata as Broker["metadata"])
+      const known = partition ?? (leader.metadata as Kip966Broker["metadata"])
       const metadata = { ...known, maximalIsr: known.isr }
       leader.metadata = metadata as never
       forgetRequest(draft, id)
@@ -124,10 +136,10 @@ export function alterPartitionActions(config: Kip966Config): readonly Action<Kip
 }
 
 /** The leader's epoch, and those of new members, let the controller see whether a broker has restarted since. */
-function requestFor(id: BrokerId, leader: Broker, slow: Brokers): AlterPartitionRequest {
+function buildRequest(id: Kip966BrokerId, leader: Kip966Broker, slow: BrokerSet): Kip966AlterPartitionRequest {
   const { metadata, brokerEpoch, replicaState } = leader
   const isr = metadata.replicas.filter((one) => one === id || isCaughtUp(leader, one, slow))
-  const epochOf = (one: BrokerId): number => {
+  const epochOf = (one: Kip966BrokerId): number => {
     if (one === id) return brokerEpoch
     return metadata.isr.includes(one) ? 0 : (replicaState[one]?.brokerEpoch ?? 0)
   }
@@ -142,17 +154,21 @@ function requestFor(id: BrokerId, leader: Broker, slow: Brokers): AlterPartition
 }
 
 /** Whether a follower can be in the next ISR. A new member must have all committed records, and those of earlier leaders. */
-function isCaughtUp({ metadata, hwm, leso, replicaState }: Broker, follower: BrokerId, slow: Brokers): boolean {
+function isCaughtUp(
+  { metadata, hwm, leso, replicaState }: Kip966Broker,
+  follower: Kip966BrokerId,
+  slow: BrokerSet,
+): boolean {
   if (metadata.isr.includes(follower)) return !slow.includes(follower)
   const leo = replicaState[follower]?.leo ?? null
   return leo !== null && leo >= hwm && leo >= (leso ?? 0)
 }
 
 /** Why the controller rejects a request, or null. */
-function errorOf(
+function validateRequest(
   { partition, registrations, unfenced }: Pick<Kip966State, "partition" | "registrations" | "unfenced">,
-  broker: BrokerId,
-  request: AlterPartitionRequest,
+  broker: Kip966BrokerId,
+  request: Kip966AlterPartitionRequest,
   { brokerEpochs }: Pick<Kip966Config, "brokerEpochs">,
 ): Error {
   const isCurrent =

@@ -1,25 +1,32 @@
 import { excluding, including } from "../kafka/replica-sets.ts"
 import type { Kip966Config } from "./config.ts"
 import { type BrokerChange, nextElr } from "./partition-change.ts"
-import type { BrokerId, Kip966State } from "./state.ts"
+import type { Kip966BrokerId, Kip966State } from "./state.ts"
 
 type Known = Pick<Kip966State, "partition" | "unfenced">
 
 /** What changes when the controller fences a broker. The ISR can become empty. */
-export function fenced({ partition, unfenced }: Known, broker: BrokerId, config: Kip966Config): BrokerChange {
+export function planFencing(
+  { partition, unfenced }: Known,
+  broker: Kip966BrokerId,
+  config: Kip966Config,
+): BrokerChange {
   const isr = excluding(partition.isr, broker)
   return { isr, elr: nextElr(partition, isr, partition.replicas, config), unfenced: excluding(unfenced, broker) }
 }
 
 /** What changes when it unfences one. It does not join the ISR, but it can be elected if it is in the ELR. */
-export const unfencedAgain = ({ partition: { isr, elr }, unfenced }: Known, broker: BrokerId): BrokerChange => ({
+export const planUnfencing = ({ partition: { isr, elr }, unfenced }: Known, broker: Kip966BrokerId): BrokerChange => ({
   isr,
   elr,
   unfenced: including(unfenced, broker),
 })
 
 /** What changes when a broker registers after an unclean stop. It may lack committed records. */
-export const uncleanAgain = ({ partition: { isr, elr }, unfenced }: Known, broker: BrokerId): BrokerChange => ({
+export const planUncleanRestart = (
+  { partition: { isr, elr }, unfenced }: Known,
+  broker: Kip966BrokerId,
+): BrokerChange => ({
   isr: excluding(isr, broker),
   elr: excluding(elr, broker),
   unfenced: including(unfenced, broker),

@@ -1,30 +1,31 @@
-import type { Elected } from "./partition-change.ts"
-import { type BrokerId, brokerIds } from "./state.ts"
+import type { Kip966ElectedLeader } from "./partition-change.ts"
+import { brokerIds, type Kip966BrokerId } from "./state.ts"
 
-export interface OfBroker {
-  readonly broker: BrokerId
+export interface Kip966BrokerChoice {
+  readonly broker: Kip966BrokerId
 }
 
 /** A broker, and the leader that the controller elects in the same step. */
-export interface OfBrokerAndLeader extends OfBroker {
-  readonly elected: Elected
+export interface BrokerAndLeaderChoice extends Kip966BrokerChoice {
+  readonly elected: Kip966ElectedLeader
 }
 
 /** A broker that acts, and another one. */
-export interface OfTwo extends OfBroker {
-  readonly other: BrokerId
+export interface BrokerPairChoice extends Kip966BrokerChoice {
+  readonly other: Kip966BrokerId
 }
 
 type Sizes = { readonly brokers: number }
 
-export const eachBroker = (config: Sizes): readonly OfBroker[] => brokerIds(config).map((broker) => ({ broker }))
+export const eachBroker = (config: Sizes): readonly Kip966BrokerChoice[] =>
+  brokerIds(config).map((broker) => ({ broker }))
 
-export const eachLeader = (config: Sizes): readonly Elected[] => [null, ...brokerIds(config)]
+export const eachLeader = (config: Sizes): readonly Kip966ElectedLeader[] => [null, ...brokerIds(config)]
 
-export const eachBrokerAndLeader = (config: Sizes): readonly OfBrokerAndLeader[] =>
+export const eachBrokerAndLeader = (config: Sizes): readonly BrokerAndLeaderChoice[] =>
   eachBroker(config).flatMap(({ broker }) => eachLeader(config).map((elected) => ({ broker, elected })))
 
-export const eachTwo = (config: Sizes): readonly OfTwo[] =>
+export const eachTwo = (config: Sizes): readonly BrokerPairChoice[] =>
   eachBroker(config).flatMap(({ broker }) =>
     brokerIds(config)
       .filter((other) => other !== broker)

@@ -1,41 +1,48 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
 import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
-import type { OfTwo } from "./choices.ts"
+import type { BrokerPairChoice } from "./choices.ts"
 import { isOffline } from "./replica.ts"
-import { type Broker, type BrokerId, type Brokers, brokerIn, type Kip966State, type Partition } from "./state.ts"
+import {
+  type BrokerSet,
+  brokerIn,
+  type Kip966Broker,
+  type Kip966BrokerId,
+  type Kip966Partition,
+  type Kip966State,
+} from "./state.ts"
 
 /** What a trace shows: the decisions of the controller, and the role and the records of each broker. */
-export const kip966Story: Story<Kip966State> = {
-  summary,
-  happenings,
+export const kip966Timeline: Story<Kip966State> = {
+  summary: summarise,
+  happenings: describeStep,
   legend:
     "1 leads e2, ISR 1 2, ELR 3: in leader epoch 2. leads e2 A | B: has the records A and B, and knows only A to be committed.",
 }
 
-const idsOf = ({ brokers }: Kip966State): Brokers => Object.keys(brokers).map(Number)
+const idsOf = ({ brokers }: Kip966State): BrokerSet => Object.keys(brokers).map(Number)
 
-const nameOf = (broker: BrokerId): string => `broker ${broker}`
+const nameOf = (broker: Kip966BrokerId): string => `broker ${broker}`
 
-function summary(state: Kip966State): Summary {
+function summarise(state: Kip966State): Summary {
   return {
-    controller: partitionText(state.partition),
-    ...Object.fromEntries(idsOf(state).map((id) => [nameOf(id), brokerText(brokerIn(state, id))])),
+    controller: formatPartition(state.partition),
+    ...Object.fromEntries(idsOf(state).map((id) => [nameOf(id), formatBroker(brokerIn(state, id))])),
   }
 }
 
-function partitionText({ leader, leaderEpoch, isr, elr }: Partition): string {
+function formatPartition({ leader, leaderEpoch, isr, elr }: Kip966Partition): string {
   const leads = leader === null ? `no leader e${leaderEpoch}` : `${leader} leads e${leaderEpoch}`
-  return `${leads}, ${candidatesText({ isr, elr })}`
+  return `${leads}, ${formatCandidates({ isr, elr })}`
 }
 
-const candidatesText = ({ isr, elr }: Pick<Partition, "isr" | "elr">): string =>
-  elr.length > 0 ? `${isrText(isr)}, ELR ${elr.join(" ")}` : isrText(isr)
+const formatCandidates = ({ isr, elr }: Pick<Kip966Partition, "isr" | "elr">): string =>
+  elr.length > 0 ? `${formatIsr(isr)}, ELR ${elr.join(" ")}` : formatIsr(isr)
 
-const isrText = (isr: Brokers): string => (isr.length > 0 ? `ISR ${isr.join(" ")}` : "ISR empty")
+const formatIsr = (isr: BrokerSet): string => (isr.length > 0 ? `ISR ${isr.join(" ")}` : "ISR empty")
 
 const roles = { Leader: "leads", Follower: "follows" } as const
 
-function brokerText(broker: Broker): string {
+function formatBroker(broker: Kip966Broker): string {
   const { status, partitionStatus, metadata, log, hwm } = broker
   const values = log.map(({ value }) => value)
   const open = values.slice(hwm - 1)
@@ -46,7 +53,7 @@ function brokerText(broker: Broker): string {
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: ActionDescriptions = {
+const minorActionDescriptions: ActionDescriptions = {
   BrokerStart: ["broker {broker}", "starts", "minor"],
   SendAlterPartitionRequest: ["broker {broker}", "requests an ISR change", "minor"],
   SendFetchRequest: ["broker {broker}", "sends a fetch", "minor"],
@@ -54,23 +61,23 @@ const quietSteps: ActionDescriptions = {
   PerformPartitionReassignment: ["an administrator", "reassigns the partition", "minor"],
 }
 
-function happenings(before: Kip966State, after: Kip966State, step: Step): readonly Happening[] {
+function describeStep(before: Kip966State, after: Kip966State, step: Step): readonly Happening[] {
   return [
-    ...deedsOf(step),
+    ...describeChosenAction(step),
     ...(before.partition === after.partition
       ? []
-      : partitionNews(before.partition, after.partition).map((does) => ({ who: "the controller", does }))),
+      : describePartitionChanges(before.partition, after.partition).map((does) => ({ who: "the controller", does }))),
     ...idsOf(after).flatMap((id) =>
-      brokerNews(brokerIn(before, id), brokerIn(after, id)).map((does) => ({ who: nameOf(id), does })),
+      describeBrokerChanges(brokerIn(before, id), brokerIn(after, id)).map((does) => ({ who: nameOf(id), does })),
     ),
-    ...receiptOf(step),
-    ...describeAction(quietSteps, step),
+    ...describeReceipt(step),
+    ...describeAction(minorActionDescriptions, step),
   ]
 }
 
 /** Steps with a subject that no change of the state shows. */
-function deedsOf({ action, choice }: Step): readonly Happening[] {
-  const { broker, isClean } = choice as { readonly broker: BrokerId; readonly isClean?: boolean }
+function describeChosenAction({ action, choice }: Step): readonly Happening[] {
+  const { broker, isClean } = choice as { readonly broker: Kip966BrokerId; readonly isClean?: boolean }
   const who = nameOf(broker)
   if (action === "FenceBroker") return [{ who: "the controller", does: `fences ${who}` }]
   if (action === "UnfenceBroker") return [{ who: "the controller", does: `unfences ${who}` }]
@@ -79,16 +86,16 @@ function deedsOf({ action, choice }: Step): readonly Happening[] {
   return []
 }
 
-function partitionNews(was: Partition, is: Partition): readonly string[] {
+function describePartitionChanges(was: Kip966Partition, is: Kip966Partition): readonly string[] {
   const leader = is.leader === null ? "has nobody to elect" : `elects ${nameOf(is.leader)}`
   return [
     ...(is.replicas.join() === was.replicas.join() ? [] : [`changes the replicas to ${is.replicas.join(" ")}`]),
     ...(is.leader === was.leader ? [] : [leader]),
-    ...(was.isr.join() === is.isr.join() && was.elr.join() === is.elr.join() ? [] : [`stores ${candidatesText(is)}`]),
+    ...(was.isr.join() === is.isr.join() && was.elr.join() === is.elr.join() ? [] : [`stores ${formatCandidates(is)}`]),
   ]
 }
 
-function brokerNews(was: Broker, is: Broker): readonly string[] {
+function describeBrokerChanges(was: Kip966Broker, is: Kip966Broker): readonly string[] {
   if (was === is) return []
   const isLeading = is.partitionStatus === "Leader"
   const isNewEpoch = is.metadata.leaderEpoch !== was.metadata.leaderEpoch && is.partitionStatus !== null
@@ -97,8 +104,10 @@ function brokerNews(was: Broker, is: Broker): readonly string[] {
   const { request } = is.pendingAp
   return [
     ...(is.status === was.status || isOffline(is) ? [] : [is.status === "STARTING" ? "starts" : "has registered"]),
-    ...(isNewEpoch ? [isLeading ? "becomes the leader" : `follows ${nameOf(is.metadata.leader as BrokerId)}`] : []),
-    ...(request !== null && was.pendingAp.request === null ? [`requests ${isrText(request.isr)}`] : []),
+    ...(isNewEpoch
+      ? [isLeading ? "becomes the leader" : `follows ${nameOf(is.metadata.leader as Kip966BrokerId)}`]
+      : []),
+    ...(request !== null && was.pendingAp.request === null ? [`requests ${formatIsr(request.isr)}`] : []),
     ...(cut.length > 0 ? [`truncates ${cut.join(" ")} from its log`] : []),
     ...(added.length > 0 ? [`${isLeading ? "appends" : "replicates"} ${added.join(" ")}`] : []),
     ...(is.hwm > was.hwm && isLeading ? [`raises its high watermark to ${is.hwm}`] : []),
@@ -108,8 +117,8 @@ function brokerNews(was: Broker, is: Broker): readonly string[] {
 const controller = "controller"
 
 /** Of a step in which a broker or the controller receives something: what it is. */
-function receiptOf({ action, choice }: Step): readonly Happening[] {
-  const { broker, other } = choice as OfTwo
+function describeReceipt({ action, choice }: Step): readonly Happening[] {
+  const { broker, other } = choice as BrokerPairChoice
   const who = nameOf(broker)
   const sender = nameOf(other)
   const toController = (does: string, says: string): Happening => ({

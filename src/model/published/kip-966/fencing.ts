@@ -1,36 +1,36 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { fenced, unfencedAgain } from "./brokers-change.ts"
-import { eachBrokerAndLeader, type OfBrokerAndLeader } from "./choices.ts"
+import { planFencing, planUnfencing } from "./brokers-change.ts"
+import { type BrokerAndLeaderChoice, eachBrokerAndLeader } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
-import { applyBrokerChange, electable } from "./partition-change.ts"
+import { applyBrokerChange, listElectable } from "./partition-change.ts"
 import { brokerIn, type Kip966State } from "./state.ts"
 
 /** The controller fences brokers that it believes to be down, and unfences them again. There are no heartbeats. */
 export function fencingActions(config: Kip966Config): readonly Action<Kip966State>[] {
-  const unfence = action<Kip966State, OfBrokerAndLeader>("UnfenceBroker", {
+  const unfence = action<Kip966State, BrokerAndLeaderChoice>("UnfenceBroker", {
     kind: "protocol",
     cites: ["published.kip-966-unfence-broker", "published.kip-966-elect-leader"],
     choices: eachBrokerAndLeader(config),
     guard: (state, { broker, elected }) =>
       !state.unfenced.includes(broker) &&
       brokerIn(state, broker).status === "RUNNING" &&
-      electable(state.partition, unfencedAgain(state, broker)).includes(elected),
+      listElectable(state.partition, planUnfencing(state, broker)).includes(elected),
     effect(draft, { broker, elected }) {
-      applyBrokerChange(draft, unfencedAgain(draft as Kip966State, broker), elected, config)
+      applyBrokerChange(draft, planUnfencing(draft as Kip966State, broker), elected, config)
     },
   })
 
-  const fence = action<Kip966State, OfBrokerAndLeader>("FenceBroker", {
+  const fence = action<Kip966State, BrokerAndLeaderChoice>("FenceBroker", {
     kind: "fault",
     cites: ["published.kip-966-fence-broker", "published.kip-966-elr", "published.kip-966-last-known-elr"],
     choices: eachBrokerAndLeader(config),
     guard: (state, { broker, elected }) =>
       state.counters.fenceBroker < config.fenceBrokerLimit &&
       state.unfenced.includes(broker) &&
-      electable(state.partition, fenced(state, broker, config)).includes(elected),
+      listElectable(state.partition, planFencing(state, broker, config)).includes(elected),
     effect(draft, { broker, elected }) {
       draft.counters.fenceBroker += 1
-      applyBrokerChange(draft, fenced(draft as Kip966State, broker, config), elected, config)
+      applyBrokerChange(draft, planFencing(draft as Kip966State, broker, config), elected, config)
     },
   })
 

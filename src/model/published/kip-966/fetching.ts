@@ -1,32 +1,40 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { eachTwo, type OfTwo } from "./choices.ts"
+import { type BrokerPairChoice, eachTwo } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
 import { committedEnd, raiseHighWatermark } from "./high-watermark.ts"
-import { type Channel, type Messages, pending, receive, send } from "./messages.ts"
+import { type Kip966Channel, type Kip966Messages, pending, receive, send } from "./messages.ts"
 import {
-  type Broker,
-  type BrokerId,
   brokerIn,
-  type Fetcher,
+  type Kip966Broker,
+  type Kip966BrokerId,
   type Kip966Draft,
+  type Kip966Fetcher,
   type Kip966State,
   type LogRecord,
   leoOf,
 } from "./state.ts"
-import { endOfEpoch, truncated } from "./truncation.ts"
+import { endOfEpoch, truncateLog } from "./truncation.ts"
 
-type Request = Messages["FetchRequest"]
-type Response = Messages["FetchResponse"]
+type Request = Kip966Messages["FetchRequest"]
+type Response = Kip966Messages["FetchResponse"]
 
-const requests = (from: BrokerId, to: BrokerId): Channel<"FetchRequest"> => ({ type: "FetchRequest", from, to })
-const answers = (from: BrokerId, to: BrokerId): Channel<"FetchResponse"> => ({ type: "FetchResponse", from, to })
+const requests = (from: Kip966BrokerId, to: Kip966BrokerId): Kip966Channel<"FetchRequest"> => ({
+  type: "FetchRequest",
+  from,
+  to,
+})
+const responses = (from: Kip966BrokerId, to: Kip966BrokerId): Kip966Channel<"FetchResponse"> => ({
+  type: "FetchResponse",
+  from,
+  to,
+})
 
 /** Followers fetch one record at a time. A broker has at most one request on its way to each other one. */
 export function fetchActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const choices = eachTwo(config)
 
   /** A follower stops fetching when it and its leader know that they have the same. */
-  const sendRequest = action<Kip966State, OfTwo>("SendFetchRequest", {
+  const sendRequest = action<Kip966State, BrokerPairChoice>("SendFetchRequest", {
     kind: "protocol",
     cites: ["published.kip-966-send-fetch-request"],
     choices,
@@ -54,7 +62,7 @@ export function fetchActions(config: Kip966Config): readonly Action<Kip966State>
     },
   })
 
-  const receiveRequest = action<Kip966State, OfTwo>("ReceiveFetchRequest", {
+  const receiveRequest = action<Kip966State, BrokerPairChoice>("ReceiveFetchRequest", {
     kind: "protocol",
     cites: [
       "published.kip-966-receive-fetch-request",
@@ -66,23 +74,23 @@ export function fetchActions(config: Kip966Config): readonly Action<Kip966State>
       pending(state, requests(other, broker)).length > 0 && brokerIn(state, broker).status === "RUNNING",
     effect(draft, { broker: id, other }) {
       const request = receive(draft, requests(other, id), 0)
-      send(draft, answers(id, other), answerTo(draft, id, other, request, config))
+      send(draft, responses(id, other), handleFetch(draft, id, other, request, config))
     },
   })
 
-  const receiveResponse = action<Kip966State, OfTwo>("ReceiveFetchResponse", {
+  const receiveResponse = action<Kip966State, BrokerPairChoice>("ReceiveFetchResponse", {
     kind: "protocol",
     cites: ["published.kip-966-receive-fetch-response", "published.kip-966-truncate"],
     choices,
     guard: (state, { broker: id, other }) => {
-      if (pending(state, answers(other, id)).length === 0) return false
+      if (pending(state, responses(other, id)).length === 0) return false
       const { status, fetchers } = brokerIn(state, id)
       return status === "RUNNING" && fetchers[other]?.pendingResponse === true
     },
     effect(draft, { broker: id, other }) {
-      const response = receive(draft, answers(other, id), 0)
+      const response = receive(draft, responses(other, id), 0)
       const broker = brokerIn(draft, id)
-      const fetcher = broker.fetchers[other] as (typeof broker.fetchers)[BrokerId]
+      const fetcher = broker.fetchers[other] as (typeof broker.fetchers)[Kip966BrokerId]
       fetcher.pendingResponse = false
       const { partition } = fetcher
       if (partition === null || partition.fetchOffset !== response.fetchOffset) return
@@ -95,7 +103,7 @@ export function fetchActions(config: Kip966Config): readonly Action<Kip966State>
   return [sendRequest, receiveRequest, receiveResponse]
 }
 
-function isConverged(leader: Broker, follower: Broker, id: BrokerId): boolean {
+function isConverged(leader: Kip966Broker, follower: Kip966Broker, id: Kip966BrokerId): boolean {
   const known = leader.replicaState[id]
   return (
     leoOf(leader) === leoOf(follower) &&
@@ -106,35 +114,46 @@ function isConverged(leader: Broker, follower: Broker, id: BrokerId): boolean {
 }
 
 /** A leader checks the epoch of a request, then whether the logs diverge. If all is well, it sends the next record. */
-function answerTo(
+function handleFetch(
   draft: Kip966Draft,
-  id: BrokerId,
-  follower: BrokerId,
+  id: Kip966BrokerId,
+  follower: Kip966BrokerId,
   { brokerEpoch, leaderEpoch: epoch, fetchOffset, lastFetchedEpoch }: Request,
   config: Kip966Config,
 ): Response {
   const broker = brokerIn(draft, id)
   const { leaderEpoch, isr, maximalIsr } = broker.metadata
-  const answer: Response = { error: null, leaderEpoch, fetchOffset, divergingEpoch: null, hwm: broker.hwm, records: [] }
-  if (leaderEpoch < epoch) return { ...answer, error: "UnknownLeaderEpoch" }
-  if (leaderEpoch > epoch) return { ...answer, error: "FencedLeaderEpoch" }
-  if (broker.partitionStatus !== "Leader") return { ...answer, error: "NotLeaderOrFollower" }
-  const end = endOfEpoch(broker as Broker, lastFetchedEpoch, "leader")
+  const response: Response = {
+    error: null,
+    leaderEpoch,
+    fetchOffset,
+    divergingEpoch: null,
+    hwm: broker.hwm,
+    records: [],
+  }
+  if (leaderEpoch < epoch) return { ...response, error: "UnknownLeaderEpoch" }
+  if (leaderEpoch > epoch) return { ...response, error: "FencedLeaderEpoch" }
+  if (broker.partitionStatus !== "Leader") return { ...response, error: "NotLeaderOrFollower" }
+  const end = endOfEpoch(broker as Kip966Broker, lastFetchedEpoch, "leader")
   const isDiverging = end.epoch < lastFetchedEpoch || end.offset < fetchOffset
-  if (isDiverging && config.divergence === "checked") return { ...answer, divergingEpoch: end }
+  if (isDiverging && config.divergence === "checked") return { ...response, divergingEpoch: end }
   broker.replicaState[follower] = { leo: fetchOffset, brokerEpoch }
   raiseHighWatermark(draft, id, isr, committedEnd(id, leoOf(broker), maximalIsr, broker.replicaState), config)
-  return { ...answer, hwm: broker.hwm, records: broker.log.slice(fetchOffset - 1, fetchOffset) as readonly LogRecord[] }
+  return {
+    ...response,
+    hwm: broker.hwm,
+    records: broker.log.slice(fetchOffset - 1, fetchOffset) as readonly LogRecord[],
+  }
 }
 
 /** Truncates the log of a follower, or adds records to it. Returns what to fetch next. */
 function replicate(
-  follower: Kip966Draft["brokers"][BrokerId],
+  follower: Kip966Draft["brokers"][Kip966BrokerId],
   { divergingEpoch, records, hwm }: Response,
   lastFetchedEpoch: number,
-): NonNullable<Fetcher["partition"]> {
+): NonNullable<Kip966Fetcher["partition"]> {
   if (divergingEpoch !== null) {
-    const log = truncated(follower as Broker, divergingEpoch)
+    const log = truncateLog(follower as Kip966Broker, divergingEpoch)
     follower.log = [...log] as never
     return { fetchOffset: leoOf({ log }), lastFetchedEpoch: log.at(-1)?.epoch ?? 0, delayed: false }
   }

@@ -1,16 +1,16 @@
 import type { Kip966Config } from "./config.ts"
 import { blankFetcher, blankFollower, blankMetadata } from "./replica.ts"
 import {
-  type Broker,
-  type BrokerId,
   brokerIds,
+  type Kip966Broker,
+  type Kip966BrokerId,
+  type Kip966Partition,
   type Kip966State,
-  type Partition,
   type ReplicaMetadata,
 } from "./state.ts"
 
 /** The leader at first. */
-const first: BrokerId = 1
+const first: Kip966BrokerId = 1
 
 /**
  * A partition without records, with broker 1 as its leader. Replicas outside the ISR are fenced, and have not read the
@@ -20,7 +20,7 @@ export function initialKip966(config: Kip966Config): Kip966State {
   const ids = brokerIds(config)
   const replicas = ids.slice(0, config.replicas ?? config.brokers)
   const isr = replicas.slice(0, config.initialIsr)
-  const partition: Partition = {
+  const partition: Kip966Partition = {
     replicas,
     isr,
     elr: [],
@@ -56,11 +56,11 @@ export function initialKip966(config: Kip966Config): Kip966State {
 }
 
 function initialBroker(
-  id: BrokerId,
-  ids: readonly BrokerId[],
-  partition: Partition,
-  metadataLog: readonly Partition[],
-): Broker {
+  id: Kip966BrokerId,
+  ids: readonly Kip966BrokerId[],
+  partition: Kip966Partition,
+  metadataLog: readonly Kip966Partition[],
+): Kip966Broker {
   const others = ids.filter((other) => other !== id)
   const isReplica = partition.replicas.includes(id)
   const role = id === first ? "Leader" : "Follower"
@@ -84,7 +84,7 @@ function initialBroker(
 }
 
 /** Replicas outside the ISR still know the time when all replicas were in it. */
-function initialMetadata(partition: Partition, isInSync: boolean): ReplicaMetadata {
+function initialMetadata(partition: Kip966Partition, isInSync: boolean): ReplicaMetadata {
   const { replicas, leader, leaderEpoch } = partition
   const isr = isInSync ? partition.isr : replicas
   const partitionEpoch = isInSync ? partition.partitionEpoch : 1

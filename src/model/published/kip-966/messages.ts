@@ -1,40 +1,40 @@
 import { current } from "../../../engine/draft/index.ts"
 import { memoizeOne, memoizeTwo } from "../../memoized.ts"
-import type { BrokerId, Brokers, Kip966Draft, Kip966State, LogRecord } from "./state.ts"
+import type { BrokerSet, Kip966BrokerId, Kip966Draft, Kip966State, LogRecord } from "./state.ts"
 
-export interface AlterPartitionRequest {
-  readonly isr: Brokers
+export interface Kip966AlterPartitionRequest {
+  readonly isr: BrokerSet
   /** The epoch of the leader and of each new member. It is 0 for the others. */
-  readonly isrAndEpochs: Readonly<Record<BrokerId, number>>
-  readonly leader: BrokerId
+  readonly isrAndEpochs: Readonly<Record<Kip966BrokerId, number>>
+  readonly leader: Kip966BrokerId
   readonly leaderEpoch: number
   readonly partitionEpoch: number
   readonly brokerEpoch: number
 }
 
 /** The epoch in which a log diverges, and where it ends. */
-export interface EpochEnd {
+export interface Kip966EpochEnd {
   readonly epoch: number
   readonly offset: number
 }
 
 /** The fields of each type of message. */
-export interface Messages {
+export interface Kip966Messages {
   readonly RegisterBrokerRequest: { readonly brokerEpoch: number; readonly incarnationId: number }
   readonly RegisterBrokerResponse: {
     readonly brokerEpoch: number
     readonly incarnationId: number
     readonly metadataOffset: number
   }
-  readonly AlterPartitionRequest: AlterPartitionRequest
+  readonly AlterPartitionRequest: Kip966AlterPartitionRequest
   /** The new partition, or an error. Each response names its request. */
   readonly AlterPartitionResponse: {
-    readonly request: AlterPartitionRequest
+    readonly request: Kip966AlterPartitionRequest
     readonly error: "IneligibleReplica" | "FencedLeaderEpoch" | null
     readonly partition: {
-      readonly replicas: Brokers
-      readonly isr: Brokers
-      readonly leader: BrokerId | null
+      readonly replicas: BrokerSet
+      readonly isr: BrokerSet
+      readonly leader: Kip966BrokerId | null
       readonly leaderEpoch: number
       readonly partitionEpoch: number
     } | null
@@ -49,84 +49,87 @@ export interface Messages {
     readonly error: "NotLeaderOrFollower" | "UnknownLeaderEpoch" | "FencedLeaderEpoch" | null
     readonly leaderEpoch: number
     readonly fetchOffset: number
-    readonly divergingEpoch: EpochEnd | null
+    readonly divergingEpoch: Kip966EpochEnd | null
     readonly hwm: number
     readonly records: readonly LogRecord[]
   }
 }
 
-export type MessageType = keyof Messages
-export type Contents = Messages[MessageType]
+export type Kip966MessageType = keyof Kip966Messages
+export type Kip966Message = Kip966Messages[Kip966MessageType]
 
 /** A broker, or the controller. */
-export type Party = BrokerId | "controller"
+export type Kip966Node = Kip966BrokerId | "controller"
 
 /** Where messages of one type are on their way, such as `FetchRequest 2>1`. */
-export interface Channel<Type extends MessageType = MessageType> {
+export interface Kip966Channel<Type extends Kip966MessageType = Kip966MessageType> {
   readonly type: Type
-  readonly from: Party
-  readonly to: Party
+  readonly from: Kip966Node
+  readonly to: Kip966Node
 }
 
-const namesOf = memoizeOne((type: MessageType) => memoizeTwo((from: Party, to: Party) => `${type} ${from}>${to}`))
-const channelName = ({ type, from, to }: Channel): string => namesOf(type)(from, to)
+const namesOf = memoizeOne((type: Kip966MessageType) =>
+  memoizeTwo((from: Kip966Node, to: Kip966Node) => `${type} ${from}>${to}`),
+)
+const channelName = ({ type, from, to }: Kip966Channel): string => namesOf(type)(from, to)
 
 /** The messages in a channel. */
-export const pending = <Type extends MessageType>(
+export const pending = <Type extends Kip966MessageType>(
   { messages }: Pick<Kip966State, "messages">,
-  channel: Channel<Type>,
-): readonly Messages[Type][] => (messages[channelName(channel)] ?? []) as readonly Messages[Type][]
+  channel: Kip966Channel<Type>,
+): readonly Kip966Messages[Type][] => (messages[channelName(channel)] ?? []) as readonly Kip966Messages[Type][]
 
 /** Sends a message. The same message cannot be on its way twice. */
-export function send<Type extends MessageType>(
+export function send<Type extends Kip966MessageType>(
   draft: Kip966Draft,
-  channel: Channel<Type>,
-  message: Messages[Type],
+  channel: Kip966Channel<Type>,
+  message: Kip966Messages[Type],
 ): void {
   const name = channelName(channel)
-  const others = current(draft.messages[name] ?? []) as readonly Contents[]
-  if (others.some((other) => textOf(other) === textOf(message))) return
+  const others = current(draft.messages[name] ?? []) as readonly Kip966Message[]
+  if (others.some((other) => formatMessage(other) === formatMessage(message))) return
   draft.messages[name] = [...others, message].sort(byText) as never
 }
 
 /** Removes a message from its channel, and returns it. */
-export function receive<Type extends MessageType>(
+export function receive<Type extends Kip966MessageType>(
   draft: Kip966Draft,
-  channel: Channel<Type>,
+  channel: Kip966Channel<Type>,
   nth: number,
-): Messages[Type] {
+): Kip966Messages[Type] {
   const name = channelName(channel)
   const all = current(pending(draft as Kip966State, channel))
-  const message = all[nth] as Messages[Type]
+  const message = all[nth] as Kip966Messages[Type]
   draft.messages[name] = all.filter((other) => other !== message) as never
   draft.discarded[messageName(channel, message)] = true
   return message
 }
 
 /** Loses all messages in a channel. */
-export function drop(draft: Kip966Draft, channel: Channel): void {
+export function drop(draft: Kip966Draft, channel: Kip966Channel): void {
   while (pending(draft as Kip966State, channel).length > 0) receive(draft, channel, 0)
 }
 
 /** Whether this very message is on its way, or was. */
-export const wasSent = <Type extends MessageType>(
+export const wasSent = <Type extends Kip966MessageType>(
   state: Pick<Kip966State, "messages" | "discarded">,
-  channel: Channel<Type>,
-  message: Messages[Type],
+  channel: Kip966Channel<Type>,
+  message: Kip966Messages[Type],
 ): boolean =>
   state.discarded[messageName(channel, message)] === true ||
-  pending(state, channel).some((other) => textOf(other) === textOf(message))
+  pending(state, channel).some((other) => formatMessage(other) === formatMessage(message))
 
-const messageName = (channel: Channel, message: Contents): string => `${channelName(channel)} ${textOf(message)}`
+const messageName = (channel: Kip966Channel, message: Kip966Message): string =>
+  `${channelName(channel)} ${formatMessage(message)}`
 
-const byText = (a: Contents, b: Contents): number => (textOf(a) < textOf(b) ? -1 : 1)
+const byText = (a: Kip966Message, b: Kip966Message): number => (formatMessage(a) < formatMessage(b) ? -1 : 1)
 
 /** The fields of a message as text, by name: `brokerEpoch 2, leaderEpoch 1`. Different messages have different texts. */
-export function textOf(part: unknown): string {
+export function formatMessage(part: unknown): string {
   if (typeof part !== "object" || part === null) return part === null ? "–" : String(part)
-  if (Array.isArray(part)) return `[${part.map(textOf).join(" ")}]`
+  if (Array.isArray(part)) return `[${part.map(formatMessage).join(" ")}]`
   let text = ""
   for (const name of Object.keys(part).sort())
-    text += `${text === "" ? "" : ", "}${name} ${textOf(part[name as keyof typeof part])}`
+    text += `${text === "" ? "" : ", "}${name} ${formatMessage(part[name as keyof typeof part])}`
   return `(${text})`
 }

@@ -1,25 +1,25 @@
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { failPendingWrites } from "./acknowledgements.ts"
-import type { OfBroker } from "./choices.ts"
+import type { Kip966BrokerChoice } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
 import { raiseAfterIsrChange } from "./high-watermark.ts"
 import { blankMetadata, forgetFollowers, forgetRequest, isOffline, stopFetching } from "./replica.ts"
 import {
-  type Broker,
-  type BrokerId,
   brokerIds,
   brokerIn,
+  type Kip966Broker,
+  type Kip966BrokerId,
   type Kip966Draft,
+  type Kip966Partition,
   type Kip966State,
   leoOf,
-  type Partition,
   type ReplicaMetadata,
 } from "./state.ts"
 
 /** A broker reads the metadata log up to an offset. Only the last record that it reads counts. */
 export const metadataActions = (config: Kip966Config): readonly Action<Kip966State>[] => [
-  action<Kip966State, OfBroker & { readonly offset: number }>("ReceiveMetadataUpdate", {
+  action<Kip966State, Kip966BrokerChoice & { readonly offset: number }>("ReceiveMetadataUpdate", {
     kind: "protocol",
     cites: ["published.kip-966-receive-metadata-update", "published.kip-966-partition-needs-action"],
     choices: (state) =>
@@ -29,12 +29,16 @@ export const metadataActions = (config: Kip966Config): readonly Action<Kip966Sta
       }),
     guard(state, { broker: id, offset }) {
       const broker = brokerIn(state, id)
-      return !isOffline(broker) && broker.registered && concerns(state.metadataLog[offset - 1] as Partition, id, broker)
+      return (
+        !isOffline(broker) &&
+        broker.registered &&
+        concerns(state.metadataLog[offset - 1] as Kip966Partition, id, broker)
+      )
     },
     effect(draft, { broker: id, offset }) {
       const broker = brokerIn(draft, id)
-      const log = current(draft.metadataLog) as readonly Partition[]
-      const record = log[offset - 1] as Partition
+      const log = current(draft.metadataLog) as readonly Kip966Partition[]
+      const record = log[offset - 1] as Kip966Partition
       const from = config.metadataRecords === "all" ? broker.metadataLog.length : offset - 1
       broker.metadataLog = [...current(broker.metadataLog), ...log.slice(from, offset)] as never
       if (record.partitionEpoch > broker.metadata.partitionEpoch) follow(draft, id, record, config)
@@ -43,13 +47,13 @@ export const metadataActions = (config: Kip966Config): readonly Action<Kip966Sta
 ]
 
 /** Leaders react to every record, followers to a new leader epoch, and others when they get a replica. */
-function concerns(record: Partition, id: BrokerId, { partitionStatus, metadata }: Broker): boolean {
+function concerns(record: Kip966Partition, id: Kip966BrokerId, { partitionStatus, metadata }: Kip966Broker): boolean {
   if (partitionStatus === "Leader") return true
   return metadata.replicas.includes(id) ? record.leaderEpoch > metadata.leaderEpoch : record.replicas.includes(id)
 }
 
 /** Applies a record to the replica of a broker. */
-function follow(draft: Kip966Draft, id: BrokerId, record: Partition, config: Kip966Config): void {
+function follow(draft: Kip966Draft, id: Kip966BrokerId, record: Kip966Partition, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
   const before = broker.metadata as ReplicaMetadata
   const { replicas, isr, leader, leaderEpoch, partitionEpoch } = record
@@ -63,7 +67,7 @@ function follow(draft: Kip966Draft, id: BrokerId, record: Partition, config: Kip
   else if (before.leaderEpoch !== leaderEpoch || before.leader === id) becomeFollower(draft, id, leader)
 }
 
-function remainLeader(draft: Kip966Draft, id: BrokerId, config: Kip966Config): void {
+function remainLeader(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
   const metadata = broker.metadata as ReplicaMetadata
   raiseAfterIsrChange(draft, id, metadata, config)
@@ -71,7 +75,7 @@ function remainLeader(draft: Kip966Draft, id: BrokerId, config: Kip966Config): v
 }
 
 /** A leader that is elected again still knows the members of the ISR. Others must prove themselves in the new epoch. */
-function becomeLeader(draft: Kip966Draft, id: BrokerId, config: Kip966Config): void {
+function becomeLeader(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
   const metadata = broker.metadata as ReplicaMetadata
   const wasLeader = broker.partitionStatus === "Leader"
@@ -84,9 +88,9 @@ function becomeLeader(draft: Kip966Draft, id: BrokerId, config: Kip966Config): v
 }
 
 /** The broker fetches from the end of its log. It truncates the log when the leader says where it diverges. */
-function becomeFollower(draft: Kip966Draft, id: BrokerId, leader: BrokerId): void {
+function becomeFollower(draft: Kip966Draft, id: Kip966BrokerId, leader: Kip966BrokerId): void {
   const broker = brokerIn(draft, id)
-  renounce(draft, id)
+  resign(draft, id)
   stopFetching(draft, id)
   const fetcher = broker.fetchers[leader]
   const lastFetchedEpoch = broker.log.at(-1)?.epoch ?? 0
@@ -94,13 +98,13 @@ function becomeFollower(draft: Kip966Draft, id: BrokerId, leader: BrokerId): voi
   broker.partitionStatus = "Follower"
 }
 
-function waitForLeader(draft: Kip966Draft, id: BrokerId): void {
-  renounce(draft, id)
+function waitForLeader(draft: Kip966Draft, id: Kip966BrokerId): void {
+  resign(draft, id)
   stopFetching(draft, id)
 }
 
-function deletePartition(draft: Kip966Draft, id: BrokerId): void {
-  renounce(draft, id)
+function deletePartition(draft: Kip966Draft, id: Kip966BrokerId): void {
+  resign(draft, id)
   stopFetching(draft, id)
   const broker = brokerIn(draft, id)
   broker.log = []
@@ -108,9 +112,9 @@ function deletePartition(draft: Kip966Draft, id: BrokerId): void {
 }
 
 /** Ends everything that only a leader has. Producers that wait for it have failed. */
-function renounce(draft: Kip966Draft, id: BrokerId): void {
+function resign(draft: Kip966Draft, id: Kip966BrokerId): void {
   const broker = brokerIn(draft, id)
-  if (broker.hwm < leoOf(broker)) failPendingWrites(draft, broker as Broker)
+  if (broker.hwm < leoOf(broker)) failPendingWrites(draft, broker as Kip966Broker)
   forgetFollowers(draft, id)
   broker.partitionStatus = null
   broker.leso = null

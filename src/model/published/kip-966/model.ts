@@ -1,7 +1,7 @@
 import type { Model } from "../../../engine/model.ts"
 import { alterPartitionActions } from "./alter-partition.ts"
 import type { Kip966Config } from "./config.ts"
-import { kip966Story } from "./descriptions.ts"
+import { kip966Timeline } from "./descriptions.ts"
 import { fencingActions } from "./fencing.ts"
 import { fetchActions } from "./fetching.ts"
 import { initialKip966 } from "./initial.ts"
@@ -27,5 +27,5 @@ export const kip966 = (config: Kip966Config): Model<Kip966State> => ({
     ...fencingActions(config),
     ...reassignmentActions(config),
   ],
-  story: kip966Story,
+  story: kip966Timeline,
 })

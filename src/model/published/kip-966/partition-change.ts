@@ -1,28 +1,32 @@
 import { current } from "../../../engine/draft/index.ts"
-import { replicaSet, shared, without } from "../kafka/replica-sets.ts"
+import { intersect, replicaSet, without } from "../kafka/replica-sets.ts"
 import type { Kip966Config } from "./config.ts"
-import type { BrokerId, Brokers, Kip966Draft, Partition } from "./state.ts"
+import type { BrokerSet, Kip966BrokerId, Kip966Draft, Kip966Partition } from "./state.ts"
 
 /**
  * The ELR after a change of the ISR or of the replicas. It is empty if the ISR is large enough. If not, replicas that
  * leave the ISR join the ELR.
  */
 export function nextElr(
-  { elr, isr }: Pick<Partition, "elr" | "isr">,
-  nextIsr: Brokers,
-  replicas: Brokers,
+  { elr, isr }: Pick<Kip966Partition, "elr" | "isr">,
+  nextIsr: BrokerSet,
+  replicas: BrokerSet,
   { minIsr }: Pick<Kip966Config, "minIsr">,
-): Brokers {
+): BrokerSet {
   if (nextIsr.length >= minIsr) return []
-  return replicaSet([...shared(elr, replicas), ...without(shared(isr, replicas), nextIsr)])
+  return replicaSet([...intersect(elr, replicas), ...without(intersect(isr, replicas), nextIsr)])
 }
 
-type Remembering = Pick<Kip966Config, "minIsr" | "lastKnownElr">
+type ElrRules = Pick<Kip966Config, "minIsr" | "lastKnownElr">
 
 /** Stores another partition, and adds it to the metadata log. */
-export function changePartition(draft: Kip966Draft, next: Omit<Partition, "lastKnownElr">, config: Remembering): void {
+export function changePartition(
+  draft: Kip966Draft,
+  next: Omit<Kip966Partition, "lastKnownElr">,
+  config: ElrRules,
+): void {
   const { elr, lastKnownElr } = current(draft.partition)
-  const left = shared(next.replicas, without(elr, next.elr))
+  const left = intersect(next.replicas, without(elr, next.elr))
   const known =
     next.isr.length >= config.minIsr
       ? []
@@ -33,37 +37,40 @@ export function changePartition(draft: Kip966Draft, next: Omit<Partition, "lastK
 }
 
 /** A leader that the controller elects, or null if it elects none. */
-export type Elected = BrokerId | null
+export type Kip966ElectedLeader = Kip966BrokerId | null
 
 /** What the controller knows after a broker has come or gone. */
 export interface BrokerChange {
-  readonly isr: Brokers
-  readonly elr: Brokers
-  readonly unfenced: Brokers
+  readonly isr: BrokerSet
+  readonly elr: BrokerSet
+  readonly unfenced: BrokerSet
 }
 
 /** The leaders that the controller can elect after a change of brokers. */
-export function electable(partition: Pick<Partition, "leader">, change: BrokerChange): readonly Elected[] {
+export function listElectable(
+  partition: Pick<Kip966Partition, "leader">,
+  change: BrokerChange,
+): readonly Kip966ElectedLeader[] {
   const { isr, elr, unfenced } = change
   if (keepsLeader(partition, change)) return [null]
   if (isr.length > 0) return isr
-  const eligible = shared(elr, unfenced)
+  const eligible = intersect(elr, unfenced)
   return eligible.length > 0 ? eligible : [null]
 }
 
 /** Whether no election is necessary. Without a leader, that is if nobody can lead. */
-const keepsLeader = ({ leader }: Pick<Partition, "leader">, { isr, elr, unfenced }: BrokerChange): boolean =>
-  leader === null ? isr.length === 0 && shared(elr, unfenced).length === 0 : isr.includes(leader)
+const keepsLeader = ({ leader }: Pick<Kip966Partition, "leader">, { isr, elr, unfenced }: BrokerChange): boolean =>
+  leader === null ? isr.length === 0 && intersect(elr, unfenced).length === 0 : isr.includes(leader)
 
 /** Changes the partition after a change of brokers, if necessary. A leader from the ELR becomes a member of the ISR. */
 export function applyBrokerChange(
   draft: Kip966Draft,
   change: BrokerChange,
-  elected: Elected,
-  config: Remembering,
+  elected: Kip966ElectedLeader,
+  config: ElrRules,
 ): void {
   const { isr, elr } = change
-  const before = current(draft.partition) as Partition
+  const before = current(draft.partition) as Kip966Partition
   const partitionEpoch = before.partitionEpoch + 1
   draft.unfenced = [...change.unfenced]
   if (keepsLeader(before, change)) {

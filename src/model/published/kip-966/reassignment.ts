@@ -1,20 +1,25 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { replicaSet, shared, subsets, without } from "../kafka/replica-sets.ts"
+import { intersect, replicaSet, subsets, without } from "../kafka/replica-sets.ts"
 import { eachLeader } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
-import { changePartition, type Elected, nextElr } from "./partition-change.ts"
-import { type Brokers, brokerIds, type Kip966State, type Partition } from "./state.ts"
+import { changePartition, type Kip966ElectedLeader, nextElr } from "./partition-change.ts"
+import { type BrokerSet, brokerIds, type Kip966Partition, type Kip966State } from "./state.ts"
 
 interface Reassignment {
-  readonly adding: Brokers
-  readonly removing: Brokers
-  readonly elected: Elected
+  readonly adding: BrokerSet
+  readonly removing: BrokerSet
+  readonly elected: Kip966ElectedLeader
 }
 
-type Next = Omit<Partition, "lastKnownElr" | "leader">
+type Next = Omit<Kip966Partition, "lastKnownElr" | "leader">
 
 /** The partition after its reassignment, with another leader epoch. */
-export function reassigned(partition: Partition, isr: Brokers, replicas: Brokers, config: Kip966Config): Next {
+export function completeReassignment(
+  partition: Kip966Partition,
+  isr: BrokerSet,
+  replicas: BrokerSet,
+  config: Kip966Config,
+): Next {
   return {
     replicas,
     isr,
@@ -27,19 +32,19 @@ export function reassigned(partition: Partition, isr: Brokers, replicas: Brokers
 }
 
 /** The leaders that the controller can choose for a new ISR. Null is the present one, which stays if it can. */
-export const leadersFor = ({ leader }: Partition, { isr }: Pick<Next, "isr">): readonly Elected[] =>
+export const leadersFor = ({ leader }: Kip966Partition, { isr }: Pick<Next, "isr">): readonly Kip966ElectedLeader[] =>
   leader !== null && isr.includes(leader) ? [null] : isr
 
 /** An operator adds and removes replicas. The controller removes them at once if no new one has to catch up. */
 export function reassignmentActions(config: Kip966Config): readonly Action<Kip966State>[] {
   const some = subsets(brokerIds(config))
 
-  function next(partition: Partition, { adding, removing }: Reassignment): Next {
+  function next(partition: Kip966Partition, { adding, removing }: Reassignment): Next {
     const all = replicaSet([...partition.replicas, ...adding])
     const replicas = without(all, removing)
     const isr = without(partition.isr, removing)
     const isComplete = without(adding, isr).length === 0 && isr.length >= config.minIsr && replicas.length > 0
-    if (isComplete) return reassigned(partition, isr, replicas, config)
+    if (isComplete) return completeReassignment(partition, isr, replicas, config)
     return { ...partition, replicas: all, partitionEpoch: partition.partitionEpoch + 1, adding, removing }
   }
 
@@ -48,7 +53,7 @@ export function reassignmentActions(config: Kip966Config): readonly Action<Kip96
     cites: ["published.kip-966-perform-partition-reassignment"],
     choices: some.flatMap((adding) =>
       some
-        .filter((removing) => adding.length + removing.length > 0 && shared(adding, removing).length === 0)
+        .filter((removing) => adding.length + removing.length > 0 && intersect(adding, removing).length === 0)
         .flatMap((removing) => eachLeader(config).map((elected) => ({ adding, removing, elected }))),
     ),
     guard({ counters, partition }, choice) {
@@ -58,13 +63,13 @@ export function reassignmentActions(config: Kip966Config): readonly Action<Kip96
       return (
         partition.adding.length + partition.removing.length === 0 &&
         replicas.length + adding.length - removing.length >= config.minIsr &&
-        shared(adding, replicas).length === 0 &&
+        intersect(adding, replicas).length === 0 &&
         without(removing, replicas).length === 0 &&
         leadersFor(partition, next(partition, choice)).includes(elected)
       )
     },
     effect(draft, choice) {
-      const partition = draft.partition as Partition
+      const partition = draft.partition as Kip966Partition
       draft.counters.reassignment += 1
       changePartition(draft, { ...next(partition, choice), leader: choice.elected ?? partition.leader }, config)
     },

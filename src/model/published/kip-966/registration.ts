@@ -1,19 +1,26 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { uncleanAgain, unfencedAgain } from "./brokers-change.ts"
-import { eachBroker, type OfBroker, type OfBrokerAndLeader } from "./choices.ts"
+import { planUncleanRestart, planUnfencing } from "./brokers-change.ts"
+import { type BrokerAndLeaderChoice, eachBroker, type Kip966BrokerChoice } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
-import { eachPending, fromController, type OfMessage, toController } from "./controller-channels.ts"
-import { type Messages, pending, receive, send } from "./messages.ts"
-import { applyBrokerChange, electable } from "./partition-change.ts"
+import { eachPending, fromController, type PendingMessageChoice, toController } from "./controller-channels.ts"
+import { type Kip966Messages, pending, receive, send } from "./messages.ts"
+import { applyBrokerChange, listElectable } from "./partition-change.ts"
 import { blankMetadata, isOffline } from "./replica.ts"
-import { type Broker, type BrokerId, brokerIds, brokerIn, type Kip966State, type Partition } from "./state.ts"
+import {
+  brokerIds,
+  brokerIn,
+  type Kip966Broker,
+  type Kip966BrokerId,
+  type Kip966Partition,
+  type Kip966State,
+} from "./state.ts"
 
 const requests = toController("RegisterBrokerRequest")
-const answers = fromController("RegisterBrokerResponse")
+const responses = fromController("RegisterBrokerResponse")
 
 /** How a broker that has stopped becomes a member of the cluster again. */
 export function registrationActions(config: Kip966Config): readonly Action<Kip966State>[] {
-  const start = action<Kip966State, OfBroker>("BrokerStart", {
+  const start = action<Kip966State, Kip966BrokerChoice>("BrokerStart", {
     kind: "protocol",
     cites: ["published.kip-966-broker-start"],
     choices: eachBroker(config),
@@ -31,18 +38,26 @@ export function registrationActions(config: Kip966Config): readonly Action<Kip96
   })
 
   /** What registering changes for the controller. A broker epoch of 0 shows that the broker may have lost records. */
-  const changeOf = (state: Kip966State, broker: BrokerId, { brokerEpoch }: Messages["RegisterBrokerRequest"]) =>
+  const planRegistration = (
+    state: Kip966State,
+    broker: Kip966BrokerId,
+    { brokerEpoch }: Kip966Messages["RegisterBrokerRequest"],
+  ) =>
     brokerEpoch === 0 && config.uncleanBrokers === "removed"
-      ? uncleanAgain(state, broker)
-      : unfencedAgain(state, broker)
+      ? planUncleanRestart(state, broker)
+      : planUnfencing(state, broker)
 
-  const receiveRequest = action<Kip966State, OfBrokerAndLeader & OfMessage>("ReceiveBrokerRegRequest", {
+  const receiveRequest = action<Kip966State, BrokerAndLeaderChoice & PendingMessageChoice>("ReceiveBrokerRegRequest", {
     kind: "protocol",
     cites: ["published.kip-966-receive-broker-reg-request"],
     choices: (state) =>
       brokerIds(config).flatMap((broker) =>
         pending(state, requests(broker)).flatMap((request, nth) =>
-          electable(state.partition, changeOf(state, broker, request)).map((elected) => ({ broker, nth, elected })),
+          listElectable(state.partition, planRegistration(state, broker, request)).map((elected) => ({
+            broker,
+            nth,
+            elected,
+          })),
         ),
       ),
     guard: (state, { broker, nth }) =>
@@ -52,33 +67,33 @@ export function registrationActions(config: Kip966Config): readonly Action<Kip96
       const request = receive(draft, requests(broker), nth)
       const { incarnationId } = request
       const metadataOffset = draft.metadataLog.length
-      applyBrokerChange(draft, changeOf(draft as Kip966State, broker, request), elected, config)
+      applyBrokerChange(draft, planRegistration(draft as Kip966State, broker, request), elected, config)
       draft.counters.brokerEpoch += 1
       const { brokerEpoch } = draft.counters
       draft.registrations[broker] = { brokerEpoch, incarnationId }
-      send(draft, answers(broker), { brokerEpoch, incarnationId, metadataOffset })
+      send(draft, responses(broker), { brokerEpoch, incarnationId, metadataOffset })
     },
   })
 
-  const receiveResponse = action<Kip966State, OfMessage>("ReceiveBrokerRegResponse", {
+  const receiveResponse = action<Kip966State, PendingMessageChoice>("ReceiveBrokerRegResponse", {
     kind: "protocol",
     cites: ["published.kip-966-receive-broker-reg-response"],
-    choices: eachPending(config, answers),
+    choices: eachPending(config, responses),
     guard(state, { broker: id, nth }) {
       const { status, registered, incarnationId } = brokerIn(state, id)
-      return status === "STARTING" && !registered && pending(state, answers(id))[nth]?.incarnationId === incarnationId
+      return status === "STARTING" && !registered && pending(state, responses(id))[nth]?.incarnationId === incarnationId
     },
     effect(draft, { broker: id, nth }) {
-      const { brokerEpoch, metadataOffset } = receive(draft, answers(id), nth)
+      const { brokerEpoch, metadataOffset } = receive(draft, responses(id), nth)
       const broker = brokerIn(draft, id)
       broker.status = "RUNNING"
       broker.brokerEpoch = brokerEpoch
       broker.registered = true
-      broker.metadataLog = (draft.metadataLog as readonly Partition[]).slice(
+      broker.metadataLog = (draft.metadataLog as readonly Kip966Partition[]).slice(
         0,
         Math.max(0, metadataOffset - 1),
       ) as never
-      broker.metadata = blankMetadata as Broker["metadata"] as never
+      broker.metadata = blankMetadata as Kip966Broker["metadata"] as never
     },
   })
 

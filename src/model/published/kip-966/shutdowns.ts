@@ -1,19 +1,28 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { failPendingWrites } from "./acknowledgements.ts"
-import { fenced } from "./brokers-change.ts"
-import { eachBrokerAndLeader, type OfBrokerAndLeader } from "./choices.ts"
+import { planFencing } from "./brokers-change.ts"
+import { type BrokerAndLeaderChoice, eachBrokerAndLeader } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
 import { drop } from "./messages.ts"
-import { applyBrokerChange, electable } from "./partition-change.ts"
+import { applyBrokerChange, listElectable } from "./partition-change.ts"
 import { blankFetcher, forgetFollowers, forgetRequest, isOffline, mapValues } from "./replica.ts"
-import { type Broker, type BrokerId, brokerIds, brokerIn, type Kip966Draft, type Kip966State, leoOf } from "./state.ts"
+import {
+  brokerIds,
+  brokerIn,
+  type Kip966Broker,
+  type Kip966BrokerId,
+  type Kip966Draft,
+  type Kip966State,
+  leoOf,
+} from "./state.ts"
 
 /** Brokers stop, and the controller fences them in the same step. */
 export function shutdownActions(config: Kip966Config): readonly Action<Kip966State>[] {
-  const canStop = (state: Kip966State, { broker, elected }: OfBrokerAndLeader): boolean =>
-    !isOffline(brokerIn(state, broker)) && electable(state.partition, fenced(state, broker, config)).includes(elected)
+  const canStop = (state: Kip966State, { broker, elected }: BrokerAndLeaderChoice): boolean =>
+    !isOffline(brokerIn(state, broker)) &&
+    listElectable(state.partition, planFencing(state, broker, config)).includes(elected)
 
-  const dataLoss = action<Kip966State, OfBrokerAndLeader>("DataLossShutdown", {
+  const dataLoss = action<Kip966State, BrokerAndLeaderChoice>("DataLossShutdown", {
     kind: "fault",
     cites: ["published.kip-966-data-loss-shutdown", "published.kip-966-drop-fetch-sessions"],
     choices: eachBrokerAndLeader(config),
@@ -31,7 +40,7 @@ export function shutdownActions(config: Kip966Config): readonly Action<Kip966Sta
   })
 
   /** A broker that stops uncleanly has no broker epoch afterwards, even if it has lost nothing. */
-  const noDataLoss = action<Kip966State, OfBrokerAndLeader & { readonly isClean: boolean }>("NoDataLossShutdown", {
+  const noDataLoss = action<Kip966State, BrokerAndLeaderChoice & { readonly isClean: boolean }>("NoDataLossShutdown", {
     kind: "fault",
     cites: ["published.kip-966-no-data-loss-shutdown", "published.kip-966-drop-fetch-sessions"],
     choices: [true, false].flatMap((isClean) => eachBrokerAndLeader(config).map((one) => ({ ...one, isClean }))),
@@ -49,9 +58,10 @@ export function shutdownActions(config: Kip966Config): readonly Action<Kip966Sta
   return [dataLoss, noDataLoss]
 }
 
-function stop(draft: Kip966Draft, { broker: id, elected }: OfBrokerAndLeader, config: Kip966Config): void {
+function stop(draft: Kip966Draft, { broker: id, elected }: BrokerAndLeaderChoice, config: Kip966Config): void {
   const broker = brokerIn(draft, id)
-  if (broker.partitionStatus === "Leader" && broker.hwm < leoOf(broker)) failPendingWrites(draft, broker as Broker)
+  if (broker.partitionStatus === "Leader" && broker.hwm < leoOf(broker))
+    failPendingWrites(draft, broker as Kip966Broker)
   dropFetchSessions(draft, id, config)
   forgetFollowers(draft, id)
   broker.incarnationId = 0
@@ -59,11 +69,11 @@ function stop(draft: Kip966Draft, { broker: id, elected }: OfBrokerAndLeader, co
   broker.partitionStatus = null
   forgetRequest(draft, id)
   broker.firstWritten = null
-  applyBrokerChange(draft, fenced(draft as Kip966State, id, config), elected, config)
+  applyBrokerChange(draft, planFencing(draft as Kip966State, id, config), elected, config)
 }
 
 /** Loses all fetch requests and responses from and to a broker. The others see that their requests have failed. */
-function dropFetchSessions(draft: Kip966Draft, id: BrokerId, config: Kip966Config): void {
+function dropFetchSessions(draft: Kip966Draft, id: Kip966BrokerId, config: Kip966Config): void {
   for (const other of brokerIds(config)) {
     if (other === id) continue
     for (const type of ["FetchRequest", "FetchResponse"] as const) {

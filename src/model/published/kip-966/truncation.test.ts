@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { blankMetadata } from "./replica.ts"
-import { endOfEpoch, truncated } from "./truncation.ts"
+import { endOfEpoch, truncateLog } from "./truncation.ts"
 
 /** A replica with records of these epochs, in leader epoch 4. */
 const replica = (...epochs: number[]) => ({
@@ -22,7 +22,7 @@ test("an epoch ends where a later one begins", () => {
 })
 
 test("a follower keeps what its leader has too", () => {
-  const kept = (epoch: number, offset: number) => truncated(replica(1, 1, 3), { epoch, offset }).length
+  const kept = (epoch: number, offset: number) => truncateLog(replica(1, 1, 3), { epoch, offset }).length
   expect(kept(1, 2)).toBe(1)
   expect(kept(1, 3)).toBe(2)
   expect(kept(2, 3)).toBe(2)

@@ -1,15 +1,15 @@
-import type { EpochEnd } from "./messages.ts"
-import { type Broker, leoOf } from "./state.ts"
+import type { Kip966EpochEnd } from "./messages.ts"
+import { type Kip966Broker, leoOf } from "./state.ts"
 
 /**
  * Where an epoch ends in a log: the offset of the first record of a later epoch. If the log has no record of that epoch, the
  * response is about the last epoch before it.
  */
 export function endOfEpoch(
-  { log, metadata }: Pick<Broker, "log" | "metadata">,
+  { log, metadata }: Pick<Kip966Broker, "log" | "metadata">,
   epoch: number,
   role: "leader" | "follower",
-): EpochEnd {
+): Kip966EpochEnd {
   const last = log.at(-1)
   const isPresent = role === "leader" && metadata.leaderEpoch === epoch
   if (last === undefined || last.epoch === epoch || isPresent) return { epoch, offset: leoOf({ log }) }
@@ -19,7 +19,10 @@ export function endOfEpoch(
 }
 
 /** The part of a follower's log that its leader has too. */
-export function truncated(follower: Pick<Broker, "log" | "metadata">, diverging: EpochEnd): Broker["log"] {
+export function truncateLog(
+  follower: Pick<Kip966Broker, "log" | "metadata">,
+  diverging: Kip966EpochEnd,
+): Kip966Broker["log"] {
   const own = endOfEpoch(follower, diverging.epoch, "follower")
   const end = own.epoch === diverging.epoch ? Math.min(own.offset, diverging.offset) : own.offset
   return follower.log.slice(0, end - 1)

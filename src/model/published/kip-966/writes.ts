@@ -1,15 +1,15 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { eachBroker, type OfBroker } from "./choices.ts"
+import { eachBroker, type Kip966BrokerChoice } from "./choices.ts"
 import type { Kip966Config } from "./config.ts"
 import { committedEnd, raiseHighWatermark } from "./high-watermark.ts"
-import { type Broker, brokerIn, type Kip966State, leoOf } from "./state.ts"
+import { brokerIn, type Kip966Broker, type Kip966State, leoOf } from "./state.ts"
 
 /** The values that producers write, each one once. */
 const allValues = ["A", "B", "C"]
 
 /** A leader accepts a record if its maximal ISR is large enough. */
 export const writeActions = (config: Kip966Config): readonly Action<Kip966State>[] => [
-  action<Kip966State, OfBroker & { readonly value: string }>("WriteRecordToLeader", {
+  action<Kip966State, Kip966BrokerChoice & { readonly value: string }>("WriteRecordToLeader", {
     kind: "workload",
     cites: ["published.kip-966-write-record-to-leader"],
     choices: eachBroker(config).flatMap(({ broker }) =>
@@ -29,7 +29,7 @@ export const writeActions = (config: Kip966Config): readonly Action<Kip966State>
       draft.seen.sent = [...draft.seen.sent, value].sort()
       // The specification does not commit the first record of a log in the step that writes it.
       if (offset === 1) return
-      const end = committedEnd(id, offset + 1, maximalIsr, leader.replicaState as Broker["replicaState"])
+      const end = committedEnd(id, offset + 1, maximalIsr, leader.replicaState as Kip966Broker["replicaState"])
       raiseHighWatermark(draft, id, isr, end, config)
     },
   }),

@@ -1,28 +1,28 @@
 import { original } from "../../../engine/draft/index.ts"
 import { type Action, type ActionKind, action } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
-import { channelOf, deliverable, discard, type MessageType, type Of } from "./messages.ts"
-import { type KraftDraft, type KraftState, othersThan, type ServerId, serverIds } from "./state.ts"
+import { channelOf, deliverable, discard, type KraftMessageOf, type KraftMessageType } from "./messages.ts"
+import { type KraftDraft, type KraftServerId, type KraftState, othersThan, serverIds } from "./state.ts"
 
 /** The server that acts. */
-export interface Actor {
-  readonly server: ServerId
+export interface ActingServer {
+  readonly server: KraftServerId
 }
 
 interface Definition {
   readonly kind: ActionKind
   readonly cites: readonly string[]
-  guard(state: KraftState, server: ServerId): boolean
-  effect(draft: KraftDraft, server: ServerId): void
+  guard(state: KraftState, server: KraftServerId): boolean
+  effect(draft: KraftDraft, server: KraftServerId): void
 }
 
 /** Defines an action that a server takes without a message. */
-export const actionOfOne = (
+export const defineServerAction = (
   config: Pick<KraftConfig, "servers">,
   name: string,
   { kind, cites, guard, effect }: Definition,
 ): Action<KraftState> =>
-  action<KraftState, Actor>(name, {
+  action<KraftState, ActingServer>(name, {
     kind,
     cites,
     choices: serverIds(config).map((server) => ({ server })),
@@ -31,50 +31,52 @@ export const actionOfOne = (
   })
 
 /** A message that a server receives: its sender, and its number among those of its type, in order of their names. */
-export interface Receipt extends Actor {
-  readonly from: ServerId
+export interface MessageReceipt extends ActingServer {
+  readonly from: KraftServerId
   readonly nth: number
 }
 
 /** How a server processes one type of message. */
-interface Processing<Type extends MessageType> {
+interface Processing<Type extends KraftMessageType> {
   readonly type: Type
   readonly cites: readonly string[]
   /** Whether the server can process the message now. If it cannot, the message waits. By default it can. */
-  guard?(state: KraftState, message: Of<Type>): boolean
+  guard?(state: KraftState, message: KraftMessageOf<Type>): boolean
   /** The message is removed before this. */
-  effect(draft: KraftDraft, message: Of<Type>): void
+  effect(draft: KraftDraft, message: KraftMessageOf<Type>): void
 }
 
 /** Defines how any server processes a type of message from any other one. */
-export const receives = <Type extends MessageType>(
+export const defineReceiveAction = <Type extends KraftMessageType>(
   config: KraftConfig,
   name: string,
   { type, cites, guard = () => true, effect }: Processing<Type>,
 ): Action<KraftState> =>
-  action<KraftState, Receipt>(name, {
+  action<KraftState, MessageReceipt>(name, {
     kind: "protocol",
     cites,
-    choices: receipts(config),
+    choices: listReceipts(config),
     guard(state, receipt) {
-      const message = received(state, receipt, type)
+      const message = findMessage(state, receipt, type)
       return message !== undefined && guard(state, message)
     },
     effect(draft, receipt) {
-      const message = original(received(draft as KraftState, receipt, type)) as Of<Type>
+      const message = original(findMessage(draft as KraftState, receipt, type)) as KraftMessageOf<Type>
       discard(draft, message)
       effect(draft, message)
     },
   })
 
-const received = <Type extends MessageType>(
+const findMessage = <Type extends KraftMessageType>(
   state: Pick<KraftState, "messages">,
-  { server, from, nth }: Receipt,
+  { server, from, nth }: MessageReceipt,
   type: Type,
-): Of<Type> | undefined =>
-  deliverable(state, channelOf({ mtype: type, msource: from, mdest: server }))[nth - 1] as Of<Type> | undefined
+): KraftMessageOf<Type> | undefined =>
+  deliverable(state, channelOf({ mtype: type, msource: from, mdest: server }))[nth - 1] as
+    | KraftMessageOf<Type>
+    | undefined
 
-function receipts(config: KraftConfig): readonly Receipt[] {
+function listReceipts(config: KraftConfig): readonly MessageReceipt[] {
   const numbers = Array.from({ length: mostDeliverable(config) }, (_, index) => index + 1)
   return serverIds(config).flatMap((server) =>
     othersThan(config, server).flatMap((from) => numbers.map((nth) => ({ server, from, nth }))),

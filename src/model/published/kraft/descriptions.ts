@@ -1,17 +1,17 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
 import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
-import type { Receipt } from "./define-actions.ts"
-import { type KraftServer, type KraftState, type ServerId, serverIn } from "./state.ts"
+import type { MessageReceipt } from "./define-actions.ts"
+import { type KraftServer, type KraftServerId, type KraftState, serverIn } from "./state.ts"
 
 /** What a trace shows: the role and the epoch of each server, and the records that it has. */
-export const kraftStory: Story<KraftState> = {
-  summary,
-  happenings,
+export const kraftTimeline: Story<KraftState> = {
+  summary: summarise,
+  happenings: describeStep,
   legend:
     "leads e2 2:v1: leads in epoch 2, and has the value v1, which was written in epoch 2. Entries after a | are not committed on that server.",
 }
 
-const idsOf = ({ servers }: KraftState): readonly ServerId[] => Object.keys(servers).map(Number)
+const idsOf = ({ servers }: KraftState): readonly KraftServerId[] => Object.keys(servers).map(Number)
 
 const roles = {
   Follower: "follows",
@@ -24,11 +24,11 @@ const roles = {
 
 const recordsOf = ({ log }: KraftServer): readonly string[] => log.map(({ epoch, value }) => `${epoch}:${value}`)
 
-function summary(state: KraftState): Summary {
-  return Object.fromEntries(idsOf(state).map((id) => [`server ${id}`, serverText(serverIn(state, id))]))
+function summarise(state: KraftState): Summary {
+  return Object.fromEntries(idsOf(state).map((id) => [`server ${id}`, formatServer(serverIn(state, id))]))
 }
 
-function serverText(server: KraftServer): string {
+function formatServer(server: KraftServer): string {
   const records = recordsOf(server)
   const open = records.slice(server.highWatermark)
   const parts = [...records.slice(0, server.highWatermark), ...(open.length > 0 ? ["|", ...open] : [])]
@@ -36,49 +36,49 @@ function serverText(server: KraftServer): string {
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: ActionDescriptions = {
+const minorActionDescriptions: ActionDescriptions = {
   RequestVote: ["server {server}", "requests votes", "minor"],
   BecomeLeader: ["server {server}", "counts its votes", "minor"],
   ClientRequest: ["server {server}", "receives the value {value}", "minor"],
   SendFetchRequest: ["server {server}", "sends a fetch", "minor"],
 }
 
-function happenings(before: KraftState, after: KraftState, { action, choice }: Step): readonly Happening[] {
-  const { server, from, nth } = choice as Receipt
+function describeStep(before: KraftState, after: KraftState, { action, choice }: Step): readonly Happening[] {
+  const { server, from, nth } = choice as MessageReceipt
   const who = `server ${server}`
   return [
     ...(action === "Restart" ? [{ who, does: "restarts" }] : []),
-    ...serverNews(serverIn(before, server), serverIn(after, server)).map((does) => ({ who, does })),
-    ...(nth === undefined ? [] : [receipt(action, who, `server ${from}`)]),
-    ...describeAction(quietSteps, { action, choice }),
+    ...describeServerChanges(serverIn(before, server), serverIn(after, server)).map((does) => ({ who, does })),
+    ...(nth === undefined ? [] : [describeReceipt(action, who, `server ${from}`)]),
+    ...describeAction(minorActionDescriptions, { action, choice }),
   ]
 }
 
 /** The name of the action has the message: `HandleRequestVoteRequest` handles a vote request. */
-function receipt(action: string, to: string, from: string): Happening {
+function describeReceipt(action: string, to: string, from: string): Happening {
   const message = action.replace(/^(?:(?:Accept|Reject|Diverging)(?=FetchRequest)|Handle)(?:Request(?=Vote))?/, "")
   const says = message.replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()
   return { who: to, does: `receives from ${from}`, isMinor: true, arrow: { from, to, says } }
 }
 
-function serverNews(was: KraftServer, is: KraftServer): readonly string[] {
+function describeServerChanges(was: KraftServer, is: KraftServer): readonly string[] {
   const old = recordsOf(was)
   const now = recordsOf(is)
-  const come = now.slice(old.length).join(" ")
+  const added = now.slice(old.length).join(" ")
   const gone = old.slice(now.length).join(" ")
   return [
-    ...roleNews(was, is),
+    ...describeRoleChanges(was, is),
     ...(gone === "" ? [] : [`drops ${gone}`]),
-    ...(come === "" ? [] : [`logs ${come}`]),
+    ...(added === "" ? [] : [`logs ${added}`]),
     ...(is.highWatermark > was.highWatermark
       ? [`commits ${now.slice(was.highWatermark, is.highWatermark).join(" ")}`]
       : []),
   ]
 }
 
-function roleNews(was: KraftServer, is: KraftServer): readonly string[] {
+function describeRoleChanges(was: KraftServer, is: KraftServer): readonly string[] {
   if (is.state === was.state && is.currentEpoch === was.currentEpoch && is.leader === was.leader) return []
-  const news = {
+  const descriptions = {
     Follower: is.leader === null ? "follows nobody" : `follows server ${is.leader}`,
     Candidate: `stands for election in epoch ${is.currentEpoch}`,
     Leader: `leads epoch ${is.currentEpoch}`,
@@ -86,5 +86,5 @@ function roleNews(was: KraftServer, is: KraftServer): readonly string[] {
     Voted: `votes for server ${is.votedFor} in epoch ${is.currentEpoch}`,
     IllegalState: "attempts an illegal state transition",
   } as const satisfies Record<KraftServer["state"], string>
-  return [news[is.state]]
+  return [descriptions[is.state]]
 }

@@ -1,17 +1,31 @@
 import type { Action } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
-import { actionOfOne, receives } from "./define-actions.ts"
-import { endOf, endOfEpoch, hasPosition, type Position } from "./logs.ts"
-import { type ErrorCode, type FetchRequest, type FetchResponse, type FetchResult, send, wasSent } from "./messages.ts"
+import { defineReceiveAction, defineServerAction } from "./define-actions.ts"
+import { endOf, endOfEpoch, hasPosition, type KraftLogPosition } from "./logs.ts"
+import {
+  type FetchRequest,
+  type FetchResponse,
+  type FetchResult,
+  type KraftSpecError,
+  send,
+  wasSent,
+} from "./messages.ts"
 import { isQuorum } from "./quorum.ts"
-import { type Entry, type KraftServer, type KraftState, type ServerId, serverIds, serverIn } from "./state.ts"
+import {
+  type KraftServer,
+  type KraftServerId,
+  type KraftSpecEntry,
+  type KraftState,
+  serverIds,
+  serverIn,
+} from "./state.ts"
 
 /**
  * Followers fetch one record at a time, and servers respond. A response is sent only once. If an equal one was sent before,
  * the request waits until the response would be different.
  */
 export function fetchRequestActions(config: KraftConfig): readonly Action<KraftState>[] {
-  const sendRequest = actionOfOne(config, "SendFetchRequest", {
+  const sendRequest = defineServerAction(config, "SendFetchRequest", {
     kind: "protocol",
     cites: ["published.kraft-send-fetch-request"],
     guard(state, id) {
@@ -20,7 +34,7 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
     },
     effect(draft, id) {
       const follower = serverIn(draft, id)
-      const { epoch: mlastFetchedEpoch, offset: mfetchOffset } = endOf(follower.log as readonly Entry[])
+      const { epoch: mlastFetchedEpoch, offset: mfetchOffset } = endOf(follower.log as readonly KraftSpecEntry[])
       const mepoch = follower.currentEpoch
       const mdest = follower.leader as number
       const request = { mtype: "FetchRequest", mepoch, mfetchOffset, mlastFetchedEpoch, msource: id, mdest } as const
@@ -32,34 +46,35 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
   const isAccepted = ({ log }: KraftServer, request: FetchRequest): boolean =>
     config.fetchPosition === "unchecked" || hasPosition(log, positionOf(request))
 
-  const reject = receives(config, "RejectFetchRequest", {
+  const reject = defineReceiveAction(config, "RejectFetchRequest", {
     type: "FetchRequest",
     cites: ["published.kraft-reject-fetch-request"],
     guard(state, request) {
       const server = serverIn(state, request.mdest)
-      return errorOf(server, request) !== null && !wasSent(state, rejection(server, request))
+      return validateFetch(server, request) !== null && !wasSent(state, buildErrorResponse(server, request))
     },
-    effect: (draft, request) => send(draft, rejection(serverIn(draft, request.mdest) as KraftServer, request)),
+    effect: (draft, request) => send(draft, buildErrorResponse(serverIn(draft, request.mdest) as KraftServer, request)),
   })
 
-  const diverge = receives(config, "DivergingFetchRequest", {
+  const diverge = defineReceiveAction(config, "DivergingFetchRequest", {
     type: "FetchRequest",
     cites: ["published.kraft-diverging-fetch-request", "published.kraft-fetch-position"],
     guard(state, request) {
       const leader = serverIn(state, request.mdest)
-      if (errorOf(leader, request) !== null || isAccepted(leader, request)) return false
-      return !wasSent(state, divergence(leader, request))
+      if (validateFetch(leader, request) !== null || isAccepted(leader, request)) return false
+      return !wasSent(state, buildDivergingResponse(leader, request))
     },
-    effect: (draft, request) => send(draft, divergence(serverIn(draft, request.mdest) as KraftServer, request)),
+    effect: (draft, request) =>
+      send(draft, buildDivergingResponse(serverIn(draft, request.mdest) as KraftServer, request)),
   })
 
-  const accept = receives(config, "AcceptFetchRequest", {
+  const accept = defineReceiveAction(config, "AcceptFetchRequest", {
     type: "FetchRequest",
     cites: ["published.kraft-accept-fetch-request", "published.kraft-high-watermark", "published.kraft-quorum"],
     guard(state, request) {
       const leader = serverIn(state, request.mdest)
-      if (errorOf(leader, request) !== null || !isAccepted(leader, request)) return false
-      return !wasSent(state, acceptance(leader, request, committedWith(leader, request)))
+      if (validateFetch(leader, request) !== null || !isAccepted(leader, request)) return false
+      return !wasSent(state, buildSuccessResponse(leader, request, committedWith(leader, request)))
     },
     effect(draft, request) {
       const leader = serverIn(draft, request.mdest)
@@ -68,7 +83,7 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
         if (draft.acked[value] === false) draft.acked[value] = true
       leader.endOffset[request.msource] = request.mfetchOffset
       leader.highWatermark = committed
-      send(draft, acceptance(leader as KraftServer, request, committed))
+      send(draft, buildSuccessResponse(leader as KraftServer, request, committed))
     },
   })
 
@@ -79,19 +94,24 @@ export function fetchRequestActions(config: KraftConfig): readonly Action<KraftS
   return [sendRequest, reject, diverge, accept]
 }
 
-const positionOf = ({ mlastFetchedEpoch, mfetchOffset }: FetchRequest): Position => ({
+const positionOf = ({ mlastFetchedEpoch, mfetchOffset }: FetchRequest): KraftLogPosition => ({
   epoch: mlastFetchedEpoch,
   offset: mfetchOffset,
 })
 
 /** Why a server does not serve a fetch, or null. */
-function errorOf({ state, currentEpoch }: KraftServer, { mepoch }: FetchRequest): ErrorCode | null {
+function validateFetch({ state, currentEpoch }: KraftServer, { mepoch }: FetchRequest): KraftSpecError | null {
   if (state !== "Leader") return "NotLeader"
   if (mepoch === currentEpoch) return null
   return mepoch < currentEpoch ? "FencedLeaderEpoch" : "UnknownLeader"
 }
 
-const answer = (server: KraftServer, request: FetchRequest, result: FetchResult, mhwm: number): FetchResponse => ({
+const buildResponse = (
+  server: KraftServer,
+  request: FetchRequest,
+  result: FetchResult,
+  mhwm: number,
+): FetchResponse => ({
   mtype: "FetchResponse",
   mepoch: server.currentEpoch,
   mleader: server.leader,
@@ -102,20 +122,25 @@ const answer = (server: KraftServer, request: FetchRequest, result: FetchResult,
   ...result,
 })
 
-const rejection = (server: KraftServer, request: FetchRequest): FetchResponse =>
-  answer(server, request, { mresult: "NotOk", merror: errorOf(server, request) as ErrorCode }, server.highWatermark)
+const buildErrorResponse = (server: KraftServer, request: FetchRequest): FetchResponse =>
+  buildResponse(
+    server,
+    request,
+    { mresult: "NotOk", merror: validateFetch(server, request) as KraftSpecError },
+    server.highWatermark,
+  )
 
-function divergence(leader: KraftServer, request: FetchRequest): FetchResponse {
+function buildDivergingResponse(leader: KraftServer, request: FetchRequest): FetchResponse {
   const { epoch, offset } = endOfEpoch(leader.log, request.mlastFetchedEpoch)
   const result = { mresult: "Diverging", merror: null, mdivergingEpoch: epoch, mdivergingEndOffset: offset } as const
-  return answer(leader, request, result, leader.highWatermark)
+  return buildResponse(leader, request, result, leader.highWatermark)
 }
 
 /** The next record, if there is one, and the high watermark up to there. */
-function acceptance(leader: KraftServer, request: FetchRequest, committed: number): FetchResponse {
+function buildSuccessResponse(leader: KraftServer, request: FetchRequest, committed: number): FetchResponse {
   const next = leader.log[request.mfetchOffset]
   const mentries = next === undefined ? [] : [{ epoch: next.epoch, value: next.value }]
-  return answer(
+  return buildResponse(
     leader,
     request,
     { mresult: "Ok", merror: null, mentries },
@@ -128,7 +153,7 @@ function acceptance(leader: KraftServer, request: FetchRequest, committed: numbe
  * Records of earlier epochs are only committed with such a record.
  */
 function newHighWatermark(
-  id: ServerId,
+  id: KraftServerId,
   { log, currentEpoch, highWatermark }: KraftServer,
   endOffset: KraftServer["endOffset"],
   config: KraftConfig,

@@ -1,3 +1,3 @@
 export { kraftConfig } from "./config.ts"
 export { kraft } from "./model.ts"
-export { type Entry, type KraftServer, type KraftState, type ServerId, serverIn } from "./state.ts"
+export { type KraftServer, type KraftServerId, type KraftSpecEntry, type KraftState, serverIn } from "./state.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { endOf, endOfEpoch, hasPosition, truncated } from "./logs.ts"
+import { endOf, endOfEpoch, hasPosition, truncateLog } from "./logs.ts"
 
 /** A log with one record for each of these epochs. */
 const logOf = (...epochs: readonly number[]) => epochs.map((epoch, index) => ({ epoch, value: `v${index + 1}` }))
@@ -20,7 +20,7 @@ test("a leader has the position of a follower whose last record is in its log", 
 })
 
 test("a follower keeps what is not after the position that its leader names", () => {
-  expect(truncated(logOf(2, 3, 3), { epoch: 2, offset: 2 })).toEqual(logOf(2))
-  expect(truncated(logOf(2, 2, 2), { epoch: 2, offset: 2 })).toEqual(logOf(2, 2))
-  expect(truncated(logOf(3), { epoch: 2, offset: 1 })).toEqual([])
+  expect(truncateLog(logOf(2, 3, 3), { epoch: 2, offset: 2 })).toEqual(logOf(2))
+  expect(truncateLog(logOf(2, 2, 2), { epoch: 2, offset: 2 })).toEqual(logOf(2, 2))
+  expect(truncateLog(logOf(3), { epoch: 2, offset: 1 })).toEqual([])
 })

@@ -1,8 +1,8 @@
-import type { Entry, KraftDraft, KraftState, ServerId } from "./state.ts"
+import type { KraftDraft, KraftServerId, KraftSpecEntry, KraftState } from "./state.ts"
 
 interface Addressed {
-  readonly msource: ServerId
-  readonly mdest: ServerId
+  readonly msource: KraftServerId
+  readonly mdest: KraftServerId
   readonly mepoch: number
 }
 
@@ -14,9 +14,9 @@ export interface RequestVoteRequest extends Addressed {
 
 export interface RequestVoteResponse extends Addressed {
   readonly mtype: "RequestVoteResponse"
-  readonly mleader: ServerId | null
+  readonly mleader: KraftServerId | null
   readonly mvoteGranted: boolean
-  readonly merror: ErrorCode | null
+  readonly merror: KraftSpecError | null
 }
 
 export interface BeginQuorumRequest extends Addressed {
@@ -26,7 +26,7 @@ export interface BeginQuorumRequest extends Addressed {
 /** No server processes this response. */
 interface BeginQuorumResponse extends Addressed {
   readonly mtype: "BeginQuorumResponse"
-  readonly merror: ErrorCode | null
+  readonly merror: KraftSpecError | null
 }
 
 export interface FetchRequest extends Addressed {
@@ -35,12 +35,12 @@ export interface FetchRequest extends Addressed {
   readonly mlastFetchedEpoch: number
 }
 
-export type ErrorCode = "FencedLeaderEpoch" | "NotLeader" | "UnknownLeader"
+export type KraftSpecError = "FencedLeaderEpoch" | "NotLeader" | "UnknownLeader"
 
 /** The result of a fetch: up to one record, an error, or the last position that both logs may share. */
 export type FetchResult =
-  | { readonly mresult: "Ok"; readonly merror: null; readonly mentries: readonly Entry[] }
-  | { readonly mresult: "NotOk"; readonly merror: ErrorCode }
+  | { readonly mresult: "Ok"; readonly merror: null; readonly mentries: readonly KraftSpecEntry[] }
+  | { readonly mresult: "NotOk"; readonly merror: KraftSpecError }
   | {
       readonly mresult: "Diverging"
       readonly merror: null
@@ -51,13 +51,13 @@ export type FetchResult =
 /** The response carries its whole request, so that the follower can tell which fetch it belongs to. */
 export type FetchResponse = Addressed & {
   readonly mtype: "FetchResponse"
-  readonly mleader: ServerId | null
+  readonly mleader: KraftServerId | null
   readonly mhwm: number
   readonly correlation: FetchRequest
 } & FetchResult
 
 /** A message between servers. All names are those of the specification. */
-export type KraftMessage =
+export type KraftSpecMessage =
   | RequestVoteRequest
   | RequestVoteResponse
   | BeginQuorumRequest
@@ -65,15 +65,15 @@ export type KraftMessage =
   | FetchRequest
   | FetchResponse
 
-export type MessageType = KraftMessage["mtype"]
+export type KraftMessageType = KraftSpecMessage["mtype"]
 
 /** A message of one type. */
-export type Of<Type extends MessageType> = Extract<KraftMessage, { readonly mtype: Type }>
+export type KraftMessageOf<Type extends KraftMessageType> = Extract<KraftSpecMessage, { readonly mtype: Type }>
 
 /** Messages by name. One that was delivered stays, with a count of 0. */
-export type Bag = Readonly<Record<string, { readonly count: number; readonly message: KraftMessage }>>
+export type MessageBag = Readonly<Record<string, { readonly count: number; readonly message: KraftSpecMessage }>>
 
-export const messageTypes: readonly MessageType[] = [
+export const messageTypes: readonly KraftMessageType[] = [
   "RequestVoteRequest",
   "RequestVoteResponse",
   "BeginQuorumRequest",
@@ -83,34 +83,34 @@ export const messageTypes: readonly MessageType[] = [
 ]
 
 /** Where the messages of one type from one server to another are, such as `FetchRequest 1>2`. */
-export const channelOf = ({ mtype, msource, mdest }: Pick<KraftMessage, "mtype" | "msource" | "mdest">): string =>
+export const channelOf = ({ mtype, msource, mdest }: Pick<KraftSpecMessage, "mtype" | "msource" | "mdest">): string =>
   `${mtype} ${msource}>${mdest}`
 
 /** Says everything about a message except its channel, so that equal messages have the same name. */
-export function nameOf(message: KraftMessage): string {
+export function nameOf(message: KraftSpecMessage): string {
   const epoch = `e${message.mepoch}`
   switch (message.mtype) {
     case "RequestVoteRequest":
       return `${epoch} log ${message.mlastLogEpoch}:${message.mlastLogOffset}`
     case "RequestVoteResponse":
-      return `${epoch} ${message.merror ?? (message.mvoteGranted ? "yes" : "no")} ${leaderText(message.mleader)}`
+      return `${epoch} ${message.merror ?? (message.mvoteGranted ? "yes" : "no")} ${formatLeader(message.mleader)}`
     case "BeginQuorumRequest":
       return epoch
     case "BeginQuorumResponse":
       return `${epoch} ${message.merror ?? "Ok"}`
     case "FetchRequest":
-      return `${epoch} ${positionText(message)}`
+      return `${epoch} ${formatPosition(message)}`
     case "FetchResponse":
-      return `${epoch} ${resultText(message)} ${leaderText(message.mleader)} committed ${message.mhwm} for ${nameOf(message.correlation)}`
+      return `${epoch} ${formatResult(message)} ${formatLeader(message.mleader)} committed ${message.mhwm} for ${nameOf(message.correlation)}`
   }
 }
 
-const leaderText = (leader: ServerId | null): string => (leader === null ? "no leader" : `leader ${leader}`)
+const formatLeader = (leader: KraftServerId | null): string => (leader === null ? "no leader" : `leader ${leader}`)
 
-const positionText = ({ mlastFetchedEpoch, mfetchOffset }: FetchRequest): string =>
+const formatPosition = ({ mlastFetchedEpoch, mfetchOffset }: FetchRequest): string =>
   `after ${mlastFetchedEpoch}:${mfetchOffset}`
 
-function resultText(result: FetchResult): string {
+function formatResult(result: FetchResult): string {
   if (result.mresult === "NotOk") return result.merror
   if (result.mresult === "Diverging") return `Diverging ${result.mdivergingEpoch}:${result.mdivergingEndOffset}`
   return ["Ok", ...result.mentries.map(({ epoch, value }) => `${epoch}:${value}`)].join(" ")
@@ -121,19 +121,19 @@ export const isSameFetch = (a: FetchRequest | null, b: FetchRequest): boolean =>
   a !== null && a.mdest === b.mdest && nameOf(a) === nameOf(b)
 
 /** Whether an equal message was sent before. */
-export const wasSent = ({ messages }: Pick<KraftState, "messages">, message: KraftMessage): boolean =>
+export const wasSent = ({ messages }: Pick<KraftState, "messages">, message: KraftSpecMessage): boolean =>
   messages[channelOf(message)]?.[nameOf(message)] !== undefined
 
 /** The messages that a server can receive from a channel, in order of their names. */
-export function deliverable({ messages }: Pick<KraftState, "messages">, channel: string): readonly KraftMessage[] {
+export function deliverable({ messages }: Pick<KraftState, "messages">, channel: string): readonly KraftSpecMessage[] {
   const bag = messages[channel] ?? {}
   return Object.keys(bag)
     .filter((name) => bag[name]?.count !== 0)
     .sort()
-    .map((name) => bag[name]?.message as KraftMessage)
+    .map((name) => bag[name]?.message as KraftSpecMessage)
 }
 
-export function send({ messages }: KraftDraft, message: KraftMessage): void {
+export function send({ messages }: KraftDraft, message: KraftSpecMessage): void {
   const bag = messages[channelOf(message)] ?? {}
   const name = nameOf(message)
   const known = bag[name]
@@ -142,7 +142,7 @@ export function send({ messages }: KraftDraft, message: KraftMessage): void {
 }
 
 /** Removes one copy of a message that was processed. */
-export function discard({ messages }: KraftDraft, message: KraftMessage): void {
+export function discard({ messages }: KraftDraft, message: KraftSpecMessage): void {
   const sent = messages[channelOf(message)]?.[nameOf(message)]
   if (sent !== undefined) sent.count -= 1
 }

@@ -1,11 +1,11 @@
 import { type Action, action, type Model } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
-import { type Actor, actionOfOne } from "./define-actions.ts"
-import { kraftStory } from "./descriptions.ts"
+import { type ActingServer, defineServerAction } from "./define-actions.ts"
+import { kraftTimeline } from "./descriptions.ts"
 import { fetchRequestActions } from "./fetch-requests.ts"
 import { fetchResponseActions } from "./fetch-responses.ts"
 import { leadershipActions } from "./leadership.ts"
-import { take } from "./standing.ts"
+import { setElectionState } from "./standing.ts"
 import { initialKraft, type KraftState, kraftComponents, noOffsets, serverIds, serverIn, valueNames } from "./state.ts"
 import { serversAreAlike } from "./symmetry.ts"
 import { voteActions } from "./votes.ts"
@@ -24,12 +24,12 @@ export const kraft = (config: KraftConfig): Model<KraftState> => ({
     ...fetchResponseActions(config),
   ],
   symmetry: [serversAreAlike(config)],
-  story: kraftStory,
+  story: kraftTimeline,
 })
 
 /** A client writes a value to a leader. Nobody writes the same value again, even if it is lost. */
 const clientRequest = (config: KraftConfig): Action<KraftState> =>
-  action<KraftState, Actor & { readonly value: string }>("ClientRequest", {
+  action<KraftState, ActingServer & { readonly value: string }>("ClientRequest", {
     kind: "workload",
     cites: ["published.kraft-client-request"],
     choices: serverIds(config).flatMap((server) => valueNames(config).map((value) => ({ server, value }))),
@@ -43,13 +43,13 @@ const clientRequest = (config: KraftConfig): Action<KraftState> =>
 
 /** A server restarts as a follower without a leader. It keeps its epoch, its vote and its log. */
 const restart = (config: KraftConfig): Action<KraftState> =>
-  actionOfOne(config, "Restart", {
+  defineServerAction(config, "Restart", {
     kind: "fault",
     cites: ["published.kraft-restart"],
     guard: ({ restartCtr }) => restartCtr < config.maxRestarts,
     effect(draft, id) {
       const server = serverIn(draft, id)
-      take(server, { state: "Follower", currentEpoch: server.currentEpoch, leader: null })
+      setElectionState(server, { state: "Follower", currentEpoch: server.currentEpoch, leader: null })
       server.votesGranted = []
       server.endOffset = noOffsets(config)
       server.highWatermark = 0

@@ -1,6 +1,6 @@
 import { majority } from "../../quorum/index.ts"
 import type { KraftConfig } from "./config.ts"
-import type { ServerId } from "./state.ts"
+import type { KraftServerId } from "./state.ts"
 
-export const isQuorum = (members: readonly ServerId[], { servers, quorum }: KraftConfig): boolean =>
+export const isQuorum = (members: readonly KraftServerId[], { servers, quorum }: KraftConfig): boolean =>
   members.length >= (quorum === "majority" ? majority(servers) : Math.ceil(servers / 2))

@@ -1,38 +1,57 @@
 import type { Draft } from "immer"
-import type { KraftServer, ServerId } from "./state.ts"
+import type { KraftServer, KraftServerId } from "./state.ts"
 
 /** The role of a server in its epoch, and the leader that it knows. */
-export type Standing = Pick<KraftServer, "state" | "currentEpoch" | "leader">
+export type KraftElectionState = Pick<KraftServer, "state" | "currentEpoch" | "leader">
 
-const illegal: Standing = { state: "IllegalState", currentEpoch: 0, leader: null }
+const illegal: KraftElectionState = { state: "IllegalState", currentEpoch: 0, leader: null }
 
-export const unattached = (epoch: number): Standing => ({ state: "Unattached", currentEpoch: epoch, leader: null })
+export const unattached = (epoch: number): KraftElectionState => ({
+  state: "Unattached",
+  currentEpoch: epoch,
+  leader: null,
+})
 
 /** The role, epoch and leader of a server without the rest of it. */
-const unchanged = ({ state, currentEpoch, leader }: Standing): Standing => ({ state, currentEpoch, leader })
+const unchanged = ({ state, currentEpoch, leader }: KraftElectionState): KraftElectionState => ({
+  state,
+  currentEpoch,
+  leader,
+})
 
 /** The election state of a server after it learns of an epoch, and maybe of its leader. */
-export function afterNews(id: ServerId, server: Standing, leader: ServerId | null, epoch: number): Standing {
+export function maybeTransition(
+  id: KraftServerId,
+  server: KraftElectionState,
+  leader: KraftServerId | null,
+  epoch: number,
+): KraftElectionState {
   if (!isConsistent(id, server, leader, epoch)) return illegal
-  if (epoch > server.currentEpoch) return leader === null ? unattached(epoch) : following(server, leader, epoch)
-  return leader !== null && server.leader === null ? following(server, leader, epoch) : unchanged(server)
+  if (epoch > server.currentEpoch)
+    return leader === null ? unattached(epoch) : transitionToFollower(server, leader, epoch)
+  return leader !== null && server.leader === null ? transitionToFollower(server, leader, epoch) : unchanged(server)
 }
 
 /** Whether a server can believe that this is the leader of that epoch. */
-function isConsistent(id: ServerId, server: Standing, leader: ServerId | null, epoch: number): boolean {
+function isConsistent(
+  id: KraftServerId,
+  server: KraftElectionState,
+  leader: KraftServerId | null,
+  epoch: number,
+): boolean {
   if (leader === id) return server.state === "Leader"
   return epoch !== server.currentEpoch || leader === null || server.leader === null || server.leader === leader
 }
 
 /** Nobody becomes a follower in an epoch in which it already follows or leads. */
-function following(server: Standing, leader: ServerId, epoch: number): Standing {
+function transitionToFollower(server: KraftElectionState, leader: KraftServerId, epoch: number): KraftElectionState {
   const isLate = server.currentEpoch === epoch && (server.state === "Follower" || server.state === "Leader")
   return isLate ? illegal : { state: "Follower", currentEpoch: epoch, leader }
 }
 
 /** The part of a response to a vote request or a fetch that every server processes first. */
-interface Answer {
-  readonly mleader: ServerId | null
+interface CommonResponse {
+  readonly mleader: KraftServerId | null
   readonly mepoch: number
   readonly merror: string | null
 }
@@ -41,15 +60,22 @@ interface Answer {
  * The election state of a server after a response whose epoch, leader or error settles it. Null if the rest of the response
  * counts.
  */
-export function afterAnswer(id: ServerId, server: Standing, { mleader, mepoch, merror }: Answer): Standing | null {
+export function handleCommonResponse(
+  id: KraftServerId,
+  server: KraftElectionState,
+  { mleader, mepoch, merror }: CommonResponse,
+): KraftElectionState | null {
   if (mepoch < server.currentEpoch) return unchanged(server)
-  if (mepoch > server.currentEpoch || merror !== null) return afterNews(id, server, mleader, mepoch)
+  if (mepoch > server.currentEpoch || merror !== null) return maybeTransition(id, server, mleader, mepoch)
   if (mleader === null || server.leader !== null) return null
   return { state: "Follower", currentEpoch: mepoch, leader: mleader }
 }
 
 /** Gives a server its new role, epoch and leader. */
-export function take(server: Draft<KraftServer>, { state, currentEpoch, leader }: Standing): void {
+export function setElectionState(
+  server: Draft<KraftServer>,
+  { state, currentEpoch, leader }: KraftElectionState,
+): void {
   server.state = state
   server.currentEpoch = currentEpoch
   server.leader = leader

@@ -1,12 +1,12 @@
 import type { Draft } from "immer"
 import type { Components } from "../../../engine/model.ts"
 import type { KraftConfig } from "./config.ts"
-import { type Bag, channelOf, type FetchRequest, messageTypes } from "./messages.ts"
+import { channelOf, type FetchRequest, type MessageBag, messageTypes } from "./messages.ts"
 
-export type ServerId = number
+export type KraftServerId = number
 
 /** A record in a log: a client's value, and the epoch of the leader that appended it. */
-export interface Entry {
+export interface KraftSpecEntry {
   readonly epoch: number
   readonly value: string
 }
@@ -19,23 +19,23 @@ export interface KraftServer {
   readonly currentEpoch: number
   readonly state: Role
   /** The last server that it voted for. This stays when the epoch changes. */
-  readonly votedFor: ServerId | null
-  readonly leader: ServerId | null
+  readonly votedFor: KraftServerId | null
+  readonly leader: KraftServerId | null
   /** The fetch that a follower has sent and that has no response yet. */
   readonly pendingFetch: FetchRequest | null
   /** The servers that have voted for this candidate, sorted. */
-  readonly votesGranted: readonly ServerId[]
+  readonly votesGranted: readonly KraftServerId[]
   /** How much of its log each server has, as far as this leader knows. */
-  readonly endOffset: Readonly<Record<ServerId, number>>
-  readonly log: readonly Entry[]
+  readonly endOffset: Readonly<Record<KraftServerId, number>>
+  readonly log: readonly KraftSpecEntry[]
   /** How many records of the log are committed, as far as this server knows. */
   readonly highWatermark: number
 }
 
 export interface KraftState {
-  readonly servers: Readonly<Record<ServerId, KraftServer>>
+  readonly servers: Readonly<Record<KraftServerId, KraftServer>>
   /** Every message that was ever sent, by type and channel, then by name. */
-  readonly messages: Readonly<Record<string, Bag>>
+  readonly messages: Readonly<Record<string, MessageBag>>
   /** What became of each value: null if no client has written it yet, then whether it is committed. */
   readonly acked: Readonly<Record<string, boolean | null>>
   readonly electionCtr: number
@@ -52,21 +52,23 @@ export const kraftComponents: Components<KraftState> = {
   restartCtr: "one",
 }
 
-export const serverIds = ({ servers }: Pick<KraftConfig, "servers">): readonly ServerId[] =>
+export const serverIds = ({ servers }: Pick<KraftConfig, "servers">): readonly KraftServerId[] =>
   Array.from({ length: servers }, (_, index) => index + 1)
 
-export const othersThan = (config: Pick<KraftConfig, "servers">, id: ServerId): readonly ServerId[] =>
+export const othersThan = (config: Pick<KraftConfig, "servers">, id: KraftServerId): readonly KraftServerId[] =>
   serverIds(config).filter((other) => other !== id)
 
 export const valueNames = ({ values }: Pick<KraftConfig, "values">): readonly string[] =>
   Array.from({ length: values }, (_, index) => `v${index + 1}`)
 
 /** A server by its id, from a state or from a draft. */
-export const serverIn = <S>({ servers }: { readonly servers: Readonly<Record<ServerId, S>> }, id: ServerId): S =>
-  servers[id] as S
+export const serverIn = <S>(
+  { servers }: { readonly servers: Readonly<Record<KraftServerId, S>> },
+  id: KraftServerId,
+): S => servers[id] as S
 
 /** The same number for each server, as a leader begins with. */
-export const noOffsets = (config: Pick<KraftConfig, "servers">): Record<ServerId, number> =>
+export const noOffsets = (config: Pick<KraftConfig, "servers">): Record<KraftServerId, number> =>
   Object.fromEntries(serverIds(config).map((id) => [id, 0]))
 
 /** At first every server is in epoch 1 and knows no leader. */

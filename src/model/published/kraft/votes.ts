@@ -1,33 +1,40 @@
 import type { Action } from "../../../engine/model.ts"
 import { including } from "../kafka/replica-sets.ts"
 import type { KraftConfig } from "./config.ts"
-import { actionOfOne, receives } from "./define-actions.ts"
+import { defineReceiveAction, defineServerAction } from "./define-actions.ts"
 import { endOf, isUpTo } from "./logs.ts"
 import { type RequestVoteRequest, send, wasSent } from "./messages.ts"
-import { afterAnswer, type Standing, take, unattached } from "./standing.ts"
-import { type Entry, type KraftServer, type KraftState, othersThan, type ServerId, serverIn } from "./state.ts"
+import { handleCommonResponse, type KraftElectionState, setElectionState, unattached } from "./standing.ts"
+import {
+  type KraftServer,
+  type KraftServerId,
+  type KraftSpecEntry,
+  type KraftState,
+  othersThan,
+  serverIn,
+} from "./state.ts"
 
 /** Servers stand for election, and others vote for them. */
 export function voteActions(config: KraftConfig): readonly Action<KraftState>[] {
-  const requestsOf = (id: ServerId, { currentEpoch, log }: KraftServer): readonly RequestVoteRequest[] => {
+  const buildVoteRequests = (id: KraftServerId, { currentEpoch, log }: KraftServer): readonly RequestVoteRequest[] => {
     const { epoch: mlastLogEpoch, offset: mlastLogOffset } = endOf(log)
     const request = { mtype: "RequestVoteRequest", mepoch: currentEpoch + 1, mlastLogEpoch, mlastLogOffset } as const
     return othersThan(config, id).map((mdest) => ({ ...request, msource: id, mdest }))
   }
 
-  const requestVote = actionOfOne(config, "RequestVote", {
+  const requestVote = defineServerAction(config, "RequestVote", {
     kind: "protocol",
     cites: ["published.kraft-request-vote"],
     guard(state, id) {
       if (state.electionCtr >= config.maxElections) return false
       const server = serverIn(state, id)
       if (server.state !== "Follower" && server.state !== "Candidate" && server.state !== "Unattached") return false
-      return !requestsOf(id, server).some((request) => wasSent(state, request))
+      return !buildVoteRequests(id, server).some((request) => wasSent(state, request))
     },
     effect(draft, id) {
       const server = serverIn(draft, id)
-      for (const request of requestsOf(id, server as KraftServer)) send(draft, request)
-      take(server, { state: "Candidate", currentEpoch: server.currentEpoch + 1, leader: null })
+      for (const request of buildVoteRequests(id, server as KraftServer)) send(draft, request)
+      setElectionState(server, { state: "Candidate", currentEpoch: server.currentEpoch + 1, leader: null })
       server.votedFor = id
       server.votesGranted = [id]
       server.pendingFetch = null
@@ -35,43 +42,46 @@ export function voteActions(config: KraftConfig): readonly Action<KraftState>[] 
     },
   })
 
-  const handleRequest = receives(config, "HandleRequestVoteRequest", {
+  const handleRequest = defineReceiveAction(config, "HandleRequestVoteRequest", {
     type: "RequestVoteRequest",
     cites: ["published.kraft-handle-request-vote-request"],
     effect(draft, { mdest: id, msource: candidate, mepoch, mlastLogEpoch, mlastLogOffset }) {
       const server = serverIn(draft, id)
-      const answer = { mtype: "RequestVoteResponse", msource: id, mdest: candidate } as const
+      const response = { mtype: "RequestVoteResponse", msource: id, mdest: candidate } as const
       if (mepoch < server.currentEpoch) {
         const { currentEpoch, leader } = server
         const refusal = { mleader: leader, mvoteGranted: false, merror: "FencedLeaderEpoch" } as const
-        send(draft, { ...answer, mepoch: currentEpoch, ...refusal })
+        send(draft, { ...response, mepoch: currentEpoch, ...refusal })
         return
       }
       const { state, currentEpoch, leader } = server
-      const before: Standing = mepoch > currentEpoch ? unattached(mepoch) : { state, currentEpoch, leader }
+      const before: KraftElectionState = mepoch > currentEpoch ? unattached(mepoch) : { state, currentEpoch, leader }
       const isFree = before.state === "Unattached" || (before.state === "Voted" && server.votedFor === candidate)
-      const isComplete = isUpTo(endOf(server.log as readonly Entry[]), { epoch: mlastLogEpoch, offset: mlastLogOffset })
+      const isComplete = isUpTo(endOf(server.log as readonly KraftSpecEntry[]), {
+        epoch: mlastLogEpoch,
+        offset: mlastLogOffset,
+      })
       const isGranted = isFree && (isComplete || config.votes === "anyLog")
-      const after: Standing = isGranted ? { state: "Voted", currentEpoch: mepoch, leader: null } : before
-      take(server, after)
+      const after: KraftElectionState = isGranted ? { state: "Voted", currentEpoch: mepoch, leader: null } : before
+      setElectionState(server, after)
       if (isGranted) server.votedFor = candidate
       if (after.state !== state) server.pendingFetch = null
-      send(draft, { ...answer, mepoch, mleader: after.leader, mvoteGranted: isGranted, merror: null })
+      send(draft, { ...response, mepoch, mleader: after.leader, mvoteGranted: isGranted, merror: null })
     },
   })
 
-  const handleResponse = receives(config, "HandleRequestVoteResponse", {
+  const handleResponse = defineReceiveAction(config, "HandleRequestVoteResponse", {
     type: "RequestVoteResponse",
     cites: ["published.kraft-handle-request-vote-response", "published.kraft-common-response"],
-    guard(state, answer) {
-      const server = serverIn(state, answer.mdest)
-      return server.state === "Candidate" || afterAnswer(answer.mdest, server, answer) !== null
+    guard(state, response) {
+      const server = serverIn(state, response.mdest)
+      return server.state === "Candidate" || handleCommonResponse(response.mdest, server, response) !== null
     },
-    effect(draft, answer) {
-      const server = serverIn(draft, answer.mdest)
-      const after = afterAnswer(answer.mdest, server as KraftServer, answer)
-      if (after !== null) take(server, after)
-      else if (answer.mvoteGranted) server.votesGranted = including(server.votesGranted, answer.msource)
+    effect(draft, response) {
+      const server = serverIn(draft, response.mdest)
+      const after = handleCommonResponse(response.mdest, server as KraftServer, response)
+      if (after !== null) setElectionState(server, after)
+      else if (response.mvoteGranted) server.votesGranted = including(server.votesGranted, response.msource)
     },
   })
 

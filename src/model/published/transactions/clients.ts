@@ -1,14 +1,14 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { upTo } from "../../up-to.ts"
 import type { TxnConfig } from "./config.ts"
-import { receives, send } from "./messages.ts"
-import { clientIn, type Ends, type TxnState } from "./state.ts"
+import { defineReceiveAction, send } from "./messages.ts"
+import { type ClientAndBroker, clientIn, type TxnState } from "./state.ts"
 
 /** A client gets a producer id, and then adds the topic partition to a transaction. */
 export function clientActions(config: TxnConfig): readonly Action<TxnState>[] {
   const choices = upTo(config.clients).map((client) => ({ client }))
   return [
-    action<TxnState, Pick<Ends, "client">>("SendInitPidRequest", {
+    action<TxnState, Pick<ClientAndBroker, "client">>("SendInitPidRequest", {
       kind: "protocol",
       cites: ["published.transactions-client-init"],
       choices,
@@ -18,7 +18,7 @@ export function clientActions(config: TxnConfig): readonly Action<TxnState>[] {
         send(draft, { type: "InitPidRequest", client, broker: draft.leader })
       },
     }),
-    receives(config, "InitPidResponse", {
+    defineReceiveAction(config, "InitPidResponse", {
       cites: ["published.transactions-client-init"],
       effect(draft, { client, broker, code, pid, epoch }) {
         Object.assign(
@@ -29,7 +29,7 @@ export function clientActions(config: TxnConfig): readonly Action<TxnState>[] {
         )
       },
     }),
-    action<TxnState, Pick<Ends, "client">>("SendAddPartitionsToTxnRequest", {
+    action<TxnState, Pick<ClientAndBroker, "client">>("SendAddPartitionsToTxnRequest", {
       kind: "protocol",
       cites: ["published.transactions-client-add"],
       choices,
@@ -45,7 +45,7 @@ export function clientActions(config: TxnConfig): readonly Action<TxnState>[] {
         send(draft, { type: "AddPartitionsToTxnRequest", client, broker: coordinator as number, pid, epoch })
       },
     }),
-    receives(config, "AddPartitionsToTxnResponse", {
+    defineReceiveAction(config, "AddPartitionsToTxnResponse", {
       cites: ["published.transactions-client-add"],
       effect(draft, { client, code = "OK" }) {
         const own = clientIn(draft, client)

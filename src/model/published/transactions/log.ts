@@ -4,18 +4,25 @@ import { type Action, action } from "../../../engine/model.ts"
 import { upTo } from "../../up-to.ts"
 import type { TxnConfig } from "./config.ts"
 import { send } from "./messages.ts"
-import { type Broker, brokerIn, type Ends, type Message, type Txn, type TxnState } from "./state.ts"
+import {
+  brokerIn,
+  type ClientAndBroker,
+  type TxnSpecBroker,
+  type TxnSpecMessage,
+  type TxnSpecMetadata,
+  type TxnState,
+} from "./state.ts"
 
-type OfBroker = Pick<Ends, "broker">
+type OfBroker = Pick<ClientAndBroker, "broker">
 
 /** Starts a change of the transaction. It takes effect when its entry is committed. */
-export function append(broker: Draft<Broker>, txn: Txn, response: Message | null): void {
+export function append(broker: Draft<TxnSpecBroker>, txn: TxnSpecMetadata, response: TxnSpecMessage | null): void {
   broker.log.push({ txn, response })
   broker.transition = txn
 }
 
-const completeAbort = (broker: Draft<Broker>): void =>
-  append(broker, { ...(broker.txn as Txn), state: "CompleteAbort" }, null)
+const completeAbort = (broker: Draft<TxnSpecBroker>): void =>
+  append(broker, { ...(broker.txn as TxnSpecMetadata), state: "CompleteAbort" }, null)
 
 /** The transaction log commits its entries and changes its leader. */
 export function logActions({ brokers, maxElections, coordinatorEpoch }: TxnConfig): readonly Action<TxnState>[] {
@@ -34,7 +41,7 @@ export function logActions({ brokers, maxElections, coordinatorEpoch }: TxnConfi
       effect(draft, { broker }) {
         const own = brokerIn(draft, broker)
         const hwm = own.hwm + 1
-        const entry = original(own.log[own.hwm]) as Broker["log"][number]
+        const entry = original(own.log[own.hwm]) as TxnSpecBroker["log"][number]
         for (const id of ids) {
           brokerIn(draft, id).hwm = hwm
           if (id !== broker) brokerIn(draft, id).log.push(entry)

@@ -1,7 +1,7 @@
 import type { Model } from "../../../engine/model.ts"
 import { clientActions } from "./clients.ts"
 import type { TxnConfig } from "./config.ts"
-import { txnStory } from "./descriptions.ts"
+import { txnTimeline } from "./descriptions.ts"
 import { logActions } from "./log.ts"
 import { requestActions } from "./requests.ts"
 import { initialTxnState, type TxnState, txnComponents } from "./state.ts"
@@ -12,5 +12,5 @@ export const publishedTxn = (config: TxnConfig): Model<TxnState> => ({
   initial: initialTxnState(config),
   components: txnComponents,
   actions: [...clientActions(config), ...requestActions(config), ...logActions(config)],
-  story: txnStory,
+  story: txnTimeline,
 })

@@ -1,15 +1,22 @@
 import type { Action } from "../../../engine/model.ts"
 import type { TxnConfig } from "./config.ts"
 import { append } from "./log.ts"
-import { receives, send } from "./messages.ts"
-import { type Broker, brokerIn, type Code, type Message, type Txn, type TxnState } from "./state.ts"
+import { defineReceiveAction, send } from "./messages.ts"
+import {
+  brokerIn,
+  type TxnSpecBroker,
+  type TxnSpecCode,
+  type TxnSpecMessage,
+  type TxnSpecMetadata,
+  type TxnState,
+} from "./state.ts"
 
 /** The states from which a transaction may change to Empty. */
-const beforeEmpty: readonly Txn["state"][] = ["Empty", "CompleteAbort"]
+const beforeEmpty: readonly TxnSpecMetadata["state"][] = ["Empty", "CompleteAbort"]
 
 /** A broker rejects a request at once, or appends a change to its log and responds when that is committed. */
 export const requestActions = (config: TxnConfig): readonly Action<TxnState>[] => [
-  receives(config, "InitPidRequest", {
+  defineReceiveAction(config, "InitPidRequest", {
     cites: ["published.transactions-init-pid", "published.transactions-fencing"],
     effect(draft, { client, broker }) {
       const response = { type: "InitPidResponse", client, broker } as const
@@ -29,19 +36,27 @@ export const requestActions = (config: TxnConfig): readonly Action<TxnState>[] =
       append(own, { state: "Empty", pid, epoch: next, lastEpoch: epoch }, { ...response, code: "OK", pid, epoch: next })
     },
   }),
-  receives(config, "AddPartitionsToTxnRequest", {
+  defineReceiveAction(config, "AddPartitionsToTxnRequest", {
     cites: ["published.transactions-add-partitions"],
     effect(draft, request) {
       const { client, broker } = request
       const own = brokerIn(draft, broker)
-      const response = { type: "AddPartitionsToTxnResponse", client, broker, code: addCode(own, request) } as const
-      if (response.code === "OK") append(own, { ...(own.txn as Txn), state: "Ongoing" }, response)
+      const response = {
+        type: "AddPartitionsToTxnResponse",
+        client,
+        broker,
+        code: validateAddPartitions(own, request),
+      } as const
+      if (response.code === "OK") append(own, { ...(own.txn as TxnSpecMetadata), state: "Ongoing" }, response)
       else send(draft, response)
     },
   }),
 ]
 
-function addCode({ leader, txn, transition }: Broker, { broker, pid, epoch }: Message): Code {
+function validateAddPartitions(
+  { leader, txn, transition }: TxnSpecBroker,
+  { broker, pid, epoch }: TxnSpecMessage,
+): TxnSpecCode {
   if (leader !== broker) return "NotCoordinator"
   if (txn === null || txn.pid !== pid) return "InvalidProducerIdMapping"
   if (txn.epoch !== epoch) return "ProducerFenced"

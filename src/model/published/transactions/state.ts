@@ -3,7 +3,7 @@ import type { Components } from "../../../engine/model.ts"
 import { upTo } from "../../up-to.ts"
 import type { TxnConfig } from "./config.ts"
 
-export type Code =
+export type TxnSpecCode =
   | "OK"
   | "NotCoordinator"
   | "ConcurrentTransactions"
@@ -12,20 +12,20 @@ export type Code =
   | "InvalidTransition"
 
 /** A client and a broker that exchange a message. */
-export interface Ends {
+export interface ClientAndBroker {
   readonly client: number
   readonly broker: number
 }
 
-export interface Message extends Ends {
+export interface TxnSpecMessage extends ClientAndBroker {
   readonly type: `${"InitPid" | "AddPartitionsToTxn"}${"Request" | "Response"}`
-  readonly code?: Code
+  readonly code?: TxnSpecCode
   readonly pid?: number
   readonly epoch?: number
 }
 
 /** What a coordinator stores about the transactional id. */
-export interface Txn {
+export interface TxnSpecMetadata {
   readonly state: "Empty" | "Ongoing" | "PrepareAbort" | "CompleteAbort"
   readonly pid: number
   readonly epoch: number
@@ -34,28 +34,28 @@ export interface Txn {
 
 /** An entry of the transaction log, with the response that its commit sends. */
 interface Entry {
-  readonly txn: Txn
-  readonly response: Message | null
+  readonly txn: TxnSpecMetadata
+  readonly response: TxnSpecMessage | null
 }
 
-export interface Broker {
+export interface TxnSpecBroker {
   /** The coordinator and its epoch, as far as this broker knows. */
   readonly leader: number
   readonly epoch: number
-  readonly txn: Txn | null
+  readonly txn: TxnSpecMetadata | null
   /** The change that is in the log, but not yet committed. */
-  readonly transition: Txn | null
+  readonly transition: TxnSpecMetadata | null
   readonly log: readonly Entry[]
   /** How many entries of the log are committed. */
   readonly hwm: number
 }
 
-export interface Client {
+export interface TxnSpecClient {
   readonly state: "Ready" | "SentInitPidRequest" | "HasPid" | "BegunTxn" | "Terminated"
   readonly coordinator: number | null
   readonly pid: number
   readonly epoch: number
-  readonly lastError: Code | null
+  readonly lastError: TxnSpecCode | null
   /** Whether the client has added the topic partition to its transaction. */
   readonly partition: "none" | "pending" | "added"
 }
@@ -65,10 +65,10 @@ export interface Client {
  * Fields that follow from the others are left out, such as the partitions of a transaction.
  */
 export interface TxnState {
-  readonly clients: Readonly<Record<number, Client>>
-  readonly brokers: Readonly<Record<number, Broker>>
+  readonly clients: Readonly<Record<number, TxnSpecClient>>
+  readonly brokers: Readonly<Record<number, TxnSpecBroker>>
   /** The message on its way, by client. A client waits for each response, so there is at most one. */
-  readonly messages: Readonly<Record<number, Message | null>>
+  readonly messages: Readonly<Record<number, TxnSpecMessage | null>>
   /** The set of delivered messages, by client. No action reads it, but TLC tells states apart by it. */
   readonly delivered: Readonly<Record<number, readonly string[]>>
   /** The coordinator that the controller has elected, and its epoch. */

@@ -1,30 +1,30 @@
 import type { Action } from "../../../engine/model.ts"
 import { counterOf, epochOf, type Zxid, zxid } from "../../zookeeper/data/zxid.ts"
 import type { ZabConfig } from "./config.ts"
-import { actionOfOne, followerProcesses, leaderProcesses } from "./define-actions.ts"
+import { defineServerAction, followerProcesses, leaderProcesses } from "./define-actions.ts"
 import { broadcast, discard, send } from "./messages.ts"
 import { logProposals } from "./proposals.ts"
 import { connectedOf, quorumSize } from "./quorum.ts"
 import { isWithin, recordRequest } from "./recorder.ts"
-import { type ServerId, serverIn, type Txn, type ZabDraft, type ZabServer, type ZabState } from "./state.ts"
+import { serverIn, type ZabDraft, type ZabServer, type ZabServerId, type ZabState, type ZabTxn } from "./state.ts"
 import { isIndexOf, lastAckIndex, lastZxid, withAck, zxidToIndex } from "./txns.ts"
 
 /** Phase 3: a leader accepts requests, proposes them and commits them. */
 export function broadcastActions(config: ZabConfig): readonly Action<ZabState>[] {
-  const request = actionOfOne(config, "LeaderProcessRequest", {
+  const request = defineServerAction(config, "LeaderProcessRequest", {
     kind: "workload",
     cites: ["published.zab-leader-process-request"],
     guard: (state, { server }) =>
       isBroadcasting(serverIn(state, server)) && isWithin(state, "nTransaction", config.maxTransactions),
     effect(draft, { server }) {
       const { history, currentEpoch: epoch } = serverIn(draft, server)
-      const next = nextZxid(lastZxid(history as readonly Txn[]), epoch)
+      const next = nextZxid(lastZxid(history as readonly ZabTxn[]), epoch)
       history.push({ zxid: next, value: draft.recorder.nClientRequest, ackSid: [server], epoch })
       recordRequest(draft)
     },
   })
 
-  const propose = actionOfOne(config, "LeaderBroadcastPROPOSE", {
+  const propose = defineServerAction(config, "LeaderBroadcastPROPOSE", {
     kind: "protocol",
     cites: ["published.zab-leader-broadcast-propose"],
     guard: (state, { server }) => {
@@ -49,8 +49,8 @@ export function broadcastActions(config: ZabConfig): readonly Action<ZabState>[]
     process(draft, { server, other }, { mzxid, mdata }) {
       const { history, currentEpoch: epoch } = serverIn(draft, server)
       discard(draft, other, server)
-      const exists = isIndexOf(history as readonly Txn[], zxidToIndex(history as readonly Txn[], mzxid))
-      const isNext = isNextZxid(lastZxid(history as readonly Txn[]), mzxid)
+      const exists = isIndexOf(history as readonly ZabTxn[], zxidToIndex(history as readonly ZabTxn[], mzxid))
+      const isNext = isNextZxid(lastZxid(history as readonly ZabTxn[]), mzxid)
       if (isNext || (config.proposeGaps === "accepted" && !exists)) {
         history.push({ zxid: mzxid, value: mdata, ackSid: [], epoch })
         send(draft, server, other, { mtype: "ACK", mzxid })
@@ -63,7 +63,7 @@ export function broadcastActions(config: ZabConfig): readonly Action<ZabState>[]
     cites: ["published.zab-leader-process-ack", "published.zab-leader-commit", "published.zab-quorum"],
     process(draft, { server, other }, { mzxid }) {
       const leader = serverIn(draft, server)
-      const history = leader.history as readonly Txn[]
+      const history = leader.history as readonly ZabTxn[]
       const index = zxidToIndex(history, mzxid)
       const last = lastAckIndex(history, other)
       discard(draft, other, server)
@@ -71,7 +71,7 @@ export function broadcastActions(config: ZabConfig): readonly Action<ZabState>[]
         draft.violatedInvariants.ackInconsistent = true
         return
       }
-      const txn = withAck(history[index - 1] as Txn, other)
+      const txn = withAck(history[index - 1] as ZabTxn, other)
       leader.history = history.with(index - 1, txn) as never
       const { lastCommitted } = leader
       const isOutstanding = lastCommitted.index < history.length && mzxid > lastCommitted.zxid
@@ -103,7 +103,7 @@ const isBroadcasting = ({ state, zabState }: Pick<ZabServer, "state" | "zabState
 const nextZxid = (last: Zxid, epoch: number): Zxid => (epochOf(last) === epoch ? last + 1 : zxid(epoch, 1))
 
 /** The next transaction of its epoch that a leader has not broadcast yet. */
-function toPropose({ history, currentEpoch, sendCounter }: ZabServer): Txn | undefined {
+function toPropose({ history, currentEpoch, sendCounter }: ZabServer): ZabTxn | undefined {
   const last = lastZxid(history)
   if (epochOf(last) !== currentEpoch || sendCounter >= counterOf(last)) return undefined
   return history[zxidToIndex(history, zxid(currentEpoch, sendCounter + 1)) - 1]
@@ -116,7 +116,7 @@ const isNextZxid = (last: Zxid, next: Zxid): boolean =>
 /**
  * A leader delivers a transaction that a quorum has, and sends COMMIT to the learners that have acknowledged NEWLEADER.
  */
-function commit(draft: ZabDraft, server: ServerId, index: number, mzxid: Zxid): void {
+function commit(draft: ZabDraft, server: ZabServerId, index: number, mzxid: Zxid): void {
   const leader = serverIn(draft, server)
   if (leader.lastCommitted.index + 1 !== index) draft.violatedInvariants.commitInconsistent = true
   leader.lastCommitted = { index, zxid: mzxid }

@@ -1,24 +1,24 @@
 import { type Action, type ActionKind, action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
-import { isPending, type MessageType, type Of, pending } from "./messages.ts"
+import { isPending, pending, type ZabMessageOf, type ZabMessageType } from "./messages.ts"
 import { record } from "./recorder.ts"
 import {
-  type ServerId,
   serverIds,
   serverIn,
   type ZabDraft,
   type ZabServer,
+  type ZabServerId,
   type ZabState,
   type ZabView,
 } from "./state.ts"
 
 interface Actor {
-  readonly server: ServerId
+  readonly server: ZabServerId
 }
 
 /** The server that acts, and another one. */
 export interface ActorAndOther extends Actor {
-  readonly other: ServerId
+  readonly other: ZabServerId
 }
 
 interface Definition<Who> {
@@ -29,7 +29,7 @@ interface Definition<Who> {
 }
 
 /** Defines an action of one server. */
-export const actionOfOne = (
+export const defineServerAction = (
   { servers }: Pick<ZabConfig, "servers">,
   name: string,
   { effect, ...definition }: Definition<Actor>,
@@ -44,7 +44,7 @@ export const actionOfOne = (
   })
 
 /** Defines an action of a server with another one. */
-export const actionOfTwo = (
+export const definePairAction = (
   config: Pick<ZabConfig, "servers">,
   name: string,
   { effect, ...definition }: Definition<ActorAndOther>,
@@ -66,14 +66,14 @@ const pairs = (config: Pick<ZabConfig, "servers">): readonly ActorAndOther[] =>
   )
 
 /** How a server processes one type of message. The message is still in its channel when the effect begins. */
-interface Processing<Type extends MessageType> {
+interface Processing<Type extends ZabMessageType> {
   readonly type: Type
   readonly cites: readonly string[]
-  process(draft: ZabDraft, who: ActorAndOther, message: Of<Type>): void
+  process(draft: ZabDraft, who: ActorAndOther, message: ZabMessageOf<Type>): void
 }
 
 /** Defines how a leader processes a type of message from its learners. */
-export const leaderProcesses = <Type extends MessageType>(
+export const leaderProcesses = <Type extends ZabMessageType>(
   config: Pick<ZabConfig, "servers">,
   processing: Processing<Type>,
 ): Action<ZabState> =>
@@ -82,7 +82,7 @@ export const leaderProcesses = <Type extends MessageType>(
   )
 
 /** Defines how a follower processes a type of message from the leader that it is connected to. */
-export const followerProcesses = <Type extends MessageType>(
+export const followerProcesses = <Type extends ZabMessageType>(
   config: Pick<ZabConfig, "servers">,
   processing: Processing<Type>,
 ): Action<ZabState> =>
@@ -94,19 +94,19 @@ export const followerProcesses = <Type extends MessageType>(
     (follower, from) => follower.connectInfo === from,
   )
 
-const processes = <Type extends MessageType>(
+const processes = <Type extends ZabMessageType>(
   config: Pick<ZabConfig, "servers">,
   name: string,
   { type, cites, process }: Processing<Type>,
   role: ZabServer["state"],
-  isFromPeer: (server: ZabServer, from: ServerId) => boolean,
+  isFromPeer: (server: ZabServer, from: ZabServerId) => boolean,
 ): Action<ZabState> =>
-  actionOfTwo(config, name, {
+  definePairAction(config, name, {
     kind: "protocol",
     cites,
     guard(state, { server: id, other }) {
       const server = serverIn(state, id)
       return server.state === role && isPending(state, id, other, type) && isFromPeer(server, other)
     },
-    effect: (draft, who) => process(draft, who, pending(draft, who.server, who.other) as unknown as Of<Type>),
+    effect: (draft, who) => process(draft, who, pending(draft, who.server, who.other) as unknown as ZabMessageOf<Type>),
   })

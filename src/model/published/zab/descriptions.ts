@@ -1,35 +1,35 @@
 import type { Happening, Step, Story, Summary } from "../../../engine/index.ts"
 import { describeReceipt } from "../../network/descriptions.ts"
 import { type ActionDescriptions, describeAction } from "../../story-parts.ts"
-import { zxidText } from "../../zookeeper/descriptions/words.ts"
+import { formatZxid } from "../../zookeeper/descriptions/words.ts"
 import type { ActorAndOther } from "./define-actions.ts"
-import { type ServerId, serverIn, type ZabServer, type ZabState } from "./state.ts"
+import { serverIn, type ZabServer, type ZabServerId, type ZabState } from "./state.ts"
 
 /** What a trace shows: the role and the epoch of each server, and the transactions that it has. */
-export const zabStory: Story<ZabState> = {
-  summary,
-  happenings,
+export const zabTimeline: Story<ZabState> = {
+  summary: summarise,
+  happenings: describeStep,
   legend:
     "leads e2 1:1: leads in epoch 2, and has the first transaction of epoch 1. Entries after a | are not committed on that server.",
 }
 
-const idsOf = ({ servers }: ZabState): readonly ServerId[] => Object.keys(servers).map(Number)
+const idsOf = ({ servers }: ZabState): readonly ZabServerId[] => Object.keys(servers).map(Number)
 
 const roles = { LOOKING: "looks", FOLLOWING: "follows", LEADING: "leads" } as const
 
-function summary(state: ZabState): Summary {
-  return Object.fromEntries(idsOf(state).map((id) => [`server ${id}`, serverText(serverIn(state, id))]))
+function summarise(state: ZabState): Summary {
+  return Object.fromEntries(idsOf(state).map((id) => [`server ${id}`, formatServer(serverIn(state, id))]))
 }
 
-function serverText({ state, currentEpoch, history, lastCommitted }: ZabServer): string {
-  const txns = history.map(({ zxid }) => zxidText(zxid))
+function formatServer({ state, currentEpoch, history, lastCommitted }: ZabServer): string {
+  const txns = history.map(({ zxid }) => formatZxid(zxid))
   const open = txns.slice(lastCommitted.index)
   const parts = [...txns.slice(0, lastCommitted.index), ...(open.length > 0 ? ["|", ...open] : [])]
   return [roles[state], `e${currentEpoch}`, ...parts].join(" ")
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: ActionDescriptions = {
+const minorActionDescriptions: ActionDescriptions = {
   UpdateLeader: ["server {server}", "is named as the leader", "minor"],
   FollowLeader: ["server {server}", "learns who leads", "minor"],
   ConnectAndFollowerSendCEPOCH: ["server {server}", "is connected with server {other}", "minor"],
@@ -38,37 +38,37 @@ const quietSteps: ActionDescriptions = {
   FilterNonexistentMessage: ["server {server}", "drops a message from server {other}", "minor"],
 }
 
-function happenings(before: ZabState, after: ZabState, step: Step): readonly Happening[] {
-  const deed = deedOf(step)
+function describeStep(before: ZabState, after: ZabState, step: Step): readonly Happening[] {
+  const description = describeChosenAction(step)
   return [
-    ...(deed === undefined ? [] : [deed]),
+    ...(description === undefined ? [] : [description]),
     ...idsOf(after).flatMap((id) =>
-      serverNews(serverIn(before, id), serverIn(after, id)).map((does) => ({ who: `server ${id}`, does })),
+      describeServerChanges(serverIn(before, id), serverIn(after, id)).map((does) => ({ who: `server ${id}`, does })),
     ),
-    ...deliveryOf(step),
-    ...describeAction(quietSteps, step),
+    ...describeDelivery(step),
+    ...describeAction(minorActionDescriptions, step),
   ]
 }
 
-function deedOf({ action, choice }: Step): Happening | undefined {
+function describeChosenAction({ action, choice }: Step): Happening | undefined {
   const { server, other } = choice as ActorAndOther
   if (action === "Restart") return { who: `server ${server}`, does: "restarts" }
   return action === "Timeout" ? { who: `server ${server}`, does: `loses its connection to server ${other}` } : undefined
 }
 
 /** Of a step that processes a message: which, and from whom. */
-function deliveryOf({ action, choice }: Step): readonly Happening[] {
+function describeDelivery({ action, choice }: Step): readonly Happening[] {
   const type = /^(?:Leader|Follower)Process([A-Z]+)$/.exec(action)?.[1]
   const { server, other } = choice as ActorAndOther
   return type === undefined ? [] : [describeReceipt(`server ${server}`, type, `server ${other}`)]
 }
 
-function serverNews(was: ZabServer, is: ZabServer): readonly string[] {
+function describeServerChanges(was: ZabServer, is: ZabServer): readonly string[] {
   if (was === is) return []
-  const textsOf = ({ history }: ZabServer): readonly string[] => history.map(({ zxid }) => zxidText(zxid))
+  const textsOf = ({ history }: ZabServer): readonly string[] => history.map(({ zxid }) => formatZxid(zxid))
   const old = textsOf(was)
   const now = textsOf(is)
-  const come = now.filter((zxid) => !old.includes(zxid)).join(" ")
+  const added = now.filter((zxid) => !old.includes(zxid)).join(" ")
   const gone = old.filter((zxid) => !now.includes(zxid)).join(" ")
   const isCommitted = is.lastCommitted.index > was.lastCommitted.index
   return [
@@ -77,7 +77,7 @@ function serverNews(was: ZabServer, is: ZabServer): readonly string[] {
       : [{ LOOKING: "looks for a leader", FOLLOWING: "follows", LEADING: "leads" }[is.state]]),
     ...(is.currentEpoch > was.currentEpoch ? [`enters epoch ${is.currentEpoch}`] : []),
     ...(gone === "" ? [] : [`drops ${gone}`]),
-    ...(come === "" ? [] : [`logs ${come}`]),
-    ...(isCommitted ? [`commits ${zxidText(is.lastCommitted.zxid)}`] : []),
+    ...(added === "" ? [] : [`logs ${added}`]),
+    ...(isCommitted ? [`commits ${formatZxid(is.lastCommitted.zxid)}`] : []),
   ]
 }

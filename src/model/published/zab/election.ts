@@ -1,6 +1,6 @@
 import type { Action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
-import { actionOfOne, actionOfTwo } from "./define-actions.ts"
+import { definePairAction, defineServerAction } from "./define-actions.ts"
 import { send } from "./messages.ts"
 import { switchToFollower, switchToLeader } from "./roles.ts"
 import { serverIn, type ZabState } from "./state.ts"
@@ -9,7 +9,7 @@ import { serverIn, type ZabState } from "./state.ts"
  * An oracle replaces the election. A looking server becomes the leader by the oracle's choice, or follows that leader.
  */
 export function electionActions(config: ZabConfig): readonly Action<ZabState>[] {
-  const updateLeader = actionOfOne(config, "UpdateLeader", {
+  const updateLeader = defineServerAction(config, "UpdateLeader", {
     kind: "protocol",
     cites: ["published.zab-update-leader"],
     guard: (state, { server }) => serverIn(state, server).state === "LOOKING" && state.leaderOracle !== server,
@@ -19,7 +19,7 @@ export function electionActions(config: ZabConfig): readonly Action<ZabState>[] 
     },
   })
 
-  const followLeader = actionOfOne(config, "FollowLeader", {
+  const followLeader = defineServerAction(config, "FollowLeader", {
     kind: "protocol",
     cites: ["published.zab-follow-leader"],
     guard: (state, { server }) => serverIn(state, server).state === "LOOKING" && state.leaderOracle !== null,
@@ -29,7 +29,7 @@ export function electionActions(config: ZabConfig): readonly Action<ZabState>[] 
     },
   })
 
-  const connect = actionOfTwo(config, "ConnectAndFollowerSendCEPOCH", {
+  const connect = definePairAction(config, "ConnectAndFollowerSendCEPOCH", {
     kind: "protocol",
     cites: ["published.zab-connect"],
     guard(state, { server, other }) {

@@ -1,15 +1,15 @@
 import type { Action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
-import { actionOfOne, actionOfTwo } from "./define-actions.ts"
+import { definePairAction, defineServerAction } from "./define-actions.ts"
 import { cleanInputBuffer } from "./messages.ts"
 import { quorumSize } from "./quorum.ts"
 import { isWithin } from "./recorder.ts"
 import { followerShutdown, leaderShutdown, loseLearner } from "./roles.ts"
-import { type ServerId, serverIn, type ZabDraft, type ZabState } from "./state.ts"
+import { serverIn, type ZabDraft, type ZabServerId, type ZabState } from "./state.ts"
 
 /** A fault and its effect on the other side are one step, so no server is ever down. */
 export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
-  const timeout = actionOfTwo(config, "Timeout", {
+  const timeout = definePairAction(config, "Timeout", {
     kind: "fault",
     cites: ["published.zab-timeout", "published.zab-leader-shutdown", "published.zab-quorum"],
     guard(state, { server, other }) {
@@ -29,7 +29,7 @@ export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
     },
   })
 
-  const restart = actionOfOne(config, "Restart", {
+  const restart = defineServerAction(config, "Restart", {
     kind: "fault",
     cites: ["published.zab-restart", "published.zab-leader-shutdown"],
     guard: (state) => isWithin(state, "nRestart", config.maxRestarts),
@@ -48,13 +48,13 @@ export function faultActions(config: ZabConfig): readonly Action<ZabState>[] {
  * A leader that loses a follower continues if it still has a quorum. Otherwise it looks for a leader, with all its
  * learners.
  */
-function leave(draft: ZabDraft, leader: ServerId, follower: ServerId, config: ZabConfig): void {
+function leave(draft: ZabDraft, leader: ZabServerId, follower: ZabServerId, config: ZabConfig): void {
   const others = serverIn(draft, leader).learners.filter((learner) => learner !== follower)
   if (others.length >= quorumSize(config)) loseLearner(draft, leader, follower)
   else leaderShutdown(draft, leader)
 }
 
-function stop(draft: ZabDraft, id: ServerId, config: ZabConfig): void {
+function stop(draft: ZabDraft, id: ZabServerId, config: ZabConfig): void {
   const { state, connectInfo } = serverIn(draft, id)
   if (state === "LEADING") leaderShutdown(draft, id)
   if (state === "FOLLOWING" && connectInfo !== null) leave(draft, connectInfo, id, config)

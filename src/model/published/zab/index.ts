@@ -1,4 +1,4 @@
 export { zabConfig } from "./config.ts"
 export { zab } from "./model.ts"
-export { type Proposal, type ServerId, serverIn, type Txn, type ZabState } from "./state.ts"
+export { serverIn, type ZabProposal, type ZabServerId, type ZabState, type ZabTxn } from "./state.ts"
 export { isSameTxn } from "./txns.ts"

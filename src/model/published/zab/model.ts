@@ -1,7 +1,7 @@
 import type { Model } from "../../../engine/model.ts"
 import { broadcastActions } from "./broadcast.ts"
 import type { ZabConfig } from "./config.ts"
-import { zabStory } from "./descriptions.ts"
+import { zabTimeline } from "./descriptions.ts"
 import { discoveryActions } from "./discovery.ts"
 import { electionActions } from "./election.ts"
 import { faultActions } from "./faults.ts"
@@ -27,5 +27,5 @@ export const zab = (config: ZabConfig): Model<ZabState> => ({
     filterNonexistentMessage(config),
   ],
   symmetry: [serversAreAlike(config)],
-  story: zabStory,
+  story: zabTimeline,
 })

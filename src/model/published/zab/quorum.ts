@@ -1,6 +1,6 @@
 import { majority } from "../../quorum/index.ts"
 import type { ZabConfig } from "./config.ts"
-import type { ReceivedFrom, ServerId } from "./state.ts"
+import type { ReceivedFrom, ZabServerId } from "./state.ts"
 
 export function quorumSize({ servers, quorum }: Pick<ZabConfig, "servers" | "quorum">): number {
   if (quorum === "majority") return majority(servers)
@@ -8,10 +8,10 @@ export function quorumSize({ servers, quorum }: Pick<ZabConfig, "servers" | "quo
 }
 
 /** The servers from which a leader has received a type of message, whether it is still connected to them or not. */
-export const sidsOf = (received: ReceivedFrom): ServerId[] => Object.keys(received).map(Number)
+export const sidsOf = (received: ReceivedFrom): ZabServerId[] => Object.keys(received).map(Number)
 
 /** The servers among them that are still connected. */
-export const connectedOf = (received: ReceivedFrom): ServerId[] =>
+export const connectedOf = (received: ReceivedFrom): ZabServerId[] =>
   sidsOf(received).filter((sid) => received[sid]?.connected === true)
 
 /** Whether a leader has received a type of message from a quorum. */

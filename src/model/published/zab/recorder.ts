@@ -1,9 +1,9 @@
-import type { ServerId, ZabDraft, ZabView } from "./state.ts"
+import type { ZabDraft, ZabServerId, ZabView } from "./state.ts"
 
 /**
  * Records the action and its servers, at the end of every effect. Only FilterNonexistentMessage does not record itself.
  */
-export function record({ recorder }: ZabDraft, name: string, ...servers: ServerId[]): void {
+export function record({ recorder }: ZabDraft, name: string, ...servers: ZabServerId[]): void {
   recorder.pc = [name, ...servers]
 }
 

@@ -1,8 +1,8 @@
 import { clean, cleanInputBuffer } from "./messages.ts"
-import { type ReceivedFrom, type ServerId, serverIn, type ZabDraft } from "./state.ts"
+import { type ReceivedFrom, serverIn, type ZabDraft, type ZabServerId } from "./state.ts"
 
 /** A follower looks for a leader again. What it has delivered stays delivered. */
-export function followerShutdown(draft: ZabDraft, id: ServerId): void {
+export function followerShutdown(draft: ZabDraft, id: ZabServerId): void {
   const server = serverIn(draft, id)
   server.state = "LOOKING"
   server.zabState = "ELECTION"
@@ -10,7 +10,7 @@ export function followerShutdown(draft: ZabDraft, id: ServerId): void {
 }
 
 /** A leader and all servers connected to it look for a leader again, in one step. */
-export function leaderShutdown(draft: ZabDraft, id: ServerId): void {
+export function leaderShutdown(draft: ZabDraft, id: ZabServerId): void {
   const learners = [...serverIn(draft, id).learners]
   for (const learner of learners) followerShutdown(draft, learner)
   cleanInputBuffer(draft, learners)
@@ -18,7 +18,7 @@ export function leaderShutdown(draft: ZabDraft, id: ServerId): void {
 }
 
 /** A leader continues without one learner, which looks for a leader again. */
-export function loseLearner(draft: ZabDraft, id: ServerId, learner: ServerId): void {
+export function loseLearner(draft: ZabDraft, id: ZabServerId, learner: ZabServerId): void {
   const leader = serverIn(draft, id)
   leader.learners = leader.learners.filter((one) => one !== learner)
   disconnect(leader.cepochRecv, learner)
@@ -28,13 +28,13 @@ export function loseLearner(draft: ZabDraft, id: ServerId, learner: ServerId): v
   clean(draft, id, learner)
 }
 
-function disconnect(received: ReceivedFrom, sid: ServerId): void {
+function disconnect(received: ReceivedFrom, sid: ZabServerId): void {
   const about = received[sid] as { connected: boolean } | undefined
   if (about !== undefined) about.connected = false
 }
 
 /** A server begins to lead, with itself as its only learner. */
-export function switchToLeader(draft: ZabDraft, id: ServerId): void {
+export function switchToLeader(draft: ZabDraft, id: ZabServerId): void {
   const server = serverIn(draft, id)
   server.state = "LEADING"
   server.zabState = "DISCOVERY"
@@ -48,7 +48,7 @@ export function switchToLeader(draft: ZabDraft, id: ServerId): void {
 }
 
 /** A server begins to follow. It is not connected to a leader yet. */
-export function switchToFollower(draft: ZabDraft, id: ServerId): void {
+export function switchToFollower(draft: ZabDraft, id: ZabServerId): void {
   const server = serverIn(draft, id)
   server.state = "FOLLOWING"
   server.zabState = "DISCOVERY"

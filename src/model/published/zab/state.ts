@@ -4,23 +4,23 @@ import type { Zxid } from "../../zookeeper/data/zxid.ts"
 import type { ZabConfig } from "./config.ts"
 import { channelName, type ZabMessage } from "./messages.ts"
 
-export type ServerId = number
+export type ZabServerId = number
 
 /**
  * A transaction, with the ids of the servers that are known to have it, sorted, and the epoch in which it was added to
  * the history.
  */
-export interface Txn {
+export interface ZabTxn {
   readonly zxid: Zxid
   readonly value: number
-  readonly ackSid: readonly ServerId[]
+  readonly ackSid: readonly ZabServerId[]
   readonly epoch: number
 }
 
 /**
  * What a leader has received in one type of message, by sender. Lost servers stay in the record as no longer connected.
  */
-export type ReceivedFrom<About = object> = Readonly<Record<ServerId, About & { readonly connected: boolean }>>
+export type ReceivedFrom<About = object> = Readonly<Record<ZabServerId, About & { readonly connected: boolean }>>
 
 /** A server. Every server uses the first fields, only followers use `connectInfo`, and only leaders use the rest. */
 export interface ZabServer {
@@ -30,29 +30,29 @@ export interface ZabServer {
   readonly acceptedEpoch: number
   /** The epoch of the last leader whose history it took over: f.a in the paper. */
   readonly currentEpoch: number
-  readonly history: readonly Txn[]
+  readonly history: readonly ZabTxn[]
   /** How much of the history is committed, and the last committed transaction. The index can be -1. */
   readonly lastCommitted: { readonly index: number; readonly zxid: Zxid }
   /** The leader that a follower is connected to. */
-  readonly connectInfo: ServerId | null
+  readonly connectInfo: ZabServerId | null
   /** The servers connected to this leader, and itself, sorted. */
-  readonly learners: readonly ServerId[]
+  readonly learners: readonly ZabServerId[]
   readonly cepochRecv: ReceivedFrom<{ readonly epoch: number }>
-  readonly ackeRecv: ReceivedFrom<{ readonly peerLastEpoch: number; readonly peerHistory: readonly Txn[] }>
+  readonly ackeRecv: ReceivedFrom<{ readonly peerLastEpoch: number; readonly peerHistory: readonly ZabTxn[] }>
   readonly ackldRecv: ReceivedFrom
   /** How many transactions of its epoch it has broadcast. */
   readonly sendCounter: number
 }
 
 /** A transaction that a leader has sent in PROPOSE or NEWLEADER. */
-export interface Proposal {
+export interface ZabProposal {
   readonly epoch: number
   readonly zxid: Zxid
   readonly data: number
 }
 
 /** Events that should never happen according to the specification, which records them. */
-export type Mishap =
+export type ZabViolation =
   | "stateInconsistent"
   | "proposalInconsistent"
   | "commitInconsistent"
@@ -60,32 +60,32 @@ export type Mishap =
   | "messageIllegal"
 
 /** Counters for the bounds, and the last action with its servers. TLC counts all of this as part of the state. */
-export interface Recorder {
+export interface ZabRecorder {
   readonly nTimeout: number
   readonly nTransaction: number
   readonly maxEpoch: number
   readonly nRestart: number
   readonly nClientRequest: number
-  readonly pc: readonly [name: string, ...servers: ServerId[]]
+  readonly pc: readonly [name: string, ...servers: ZabServerId[]]
 }
 
 /** The part of the state that the actions of the specification read. */
 export interface ZabView {
-  readonly servers: Readonly<Record<ServerId, ZabServer>>
+  readonly servers: Readonly<Record<ZabServerId, ZabServer>>
   /** The server that should lead, as if chosen by an oracle. */
-  readonly leaderOracle: ServerId | null
+  readonly leaderOracle: ZabServerId | null
   /** The messages on their way by channel, oldest first. */
   readonly msgs: Readonly<Record<string, readonly ZabMessage[]>>
-  readonly recorder: Recorder
+  readonly recorder: ZabRecorder
 }
 
 /** The whole state, including the parts that only properties read. */
 export interface ZabState extends ZabView {
   /** What each server has sent as a leader, in order of epoch and zxid. */
-  readonly proposalMsgsLog: Readonly<Record<ServerId, readonly Proposal[]>>
+  readonly proposalMsgsLog: Readonly<Record<ZabServerId, readonly ZabProposal[]>>
   /** The leaders of each epoch, sorted. */
-  readonly epochLeader: Readonly<Record<number, readonly ServerId[]>>
-  readonly violatedInvariants: Readonly<Record<Mishap, boolean>>
+  readonly epochLeader: Readonly<Record<number, readonly ZabServerId[]>>
+  readonly violatedInvariants: Readonly<Record<ZabViolation, boolean>>
 }
 
 export type ZabDraft = Draft<ZabState>
@@ -100,11 +100,11 @@ export const zabComponents: Components<ZabState> = {
   violatedInvariants: "each",
 }
 
-export const serverIds = ({ servers }: Pick<ZabConfig, "servers">): readonly ServerId[] =>
+export const serverIds = ({ servers }: Pick<ZabConfig, "servers">): readonly ZabServerId[] =>
   Array.from({ length: servers }, (_, index) => index + 1)
 
 /** A server by its id, from a state or from a draft. */
-export const serverIn = <S>({ servers }: { readonly servers: Readonly<Record<ServerId, S>> }, id: ServerId): S =>
+export const serverIn = <S>({ servers }: { readonly servers: Readonly<Record<ZabServerId, S>> }, id: ZabServerId): S =>
   servers[id] as S
 
 const freshServer: ZabServer = {
@@ -125,7 +125,7 @@ const freshServer: ZabServer = {
 /** At first every server is looking for a leader. */
 export function initialZab(config: Pick<ZabConfig, "servers">): ZabState {
   const ids = serverIds(config)
-  const each = <T>(value: T): Record<ServerId, T> => Object.fromEntries(ids.map((id) => [id, value]))
+  const each = <T>(value: T): Record<ZabServerId, T> => Object.fromEntries(ids.map((id) => [id, value]))
   return {
     servers: each(freshServer),
     leaderOracle: null,

@@ -1,12 +1,12 @@
 import type { Action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
 import { followerProcesses, leaderProcesses } from "./define-actions.ts"
-import { broadcast, discard, type Of, send } from "./messages.ts"
+import { broadcast, discard, send, type ZabMessageOf } from "./messages.ts"
 import { logProposals } from "./proposals.ts"
 import { connectedOf, isFormed, sidsOf } from "./quorum.ts"
 import { loseLearner } from "./roles.ts"
-import { type ServerId, serverIn, type Txn, type ZabDraft, type ZabServer, type ZabState } from "./state.ts"
-import { acknowledged, isIndexOf, lastZxid, ownedBy, zxidToIndex } from "./txns.ts"
+import { serverIn, type ZabDraft, type ZabServer, type ZabServerId, type ZabState, type ZabTxn } from "./state.ts"
+import { acknowledgeUpTo, isIndexOf, lastZxid, ownedBy, zxidToIndex } from "./txns.ts"
 
 /** Phase 2: a leader takes over the most recent history of a quorum, and its followers take it over from the leader. */
 export function synchronisationActions(config: ZabConfig): readonly Action<ZabState>[] {
@@ -17,7 +17,11 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
       const leader = serverIn(draft, server)
       const wasFormed = isFormed(leader.ackeRecv, config)
       if (!wasFormed && leader.zabState !== "DISCOVERY") draft.violatedInvariants.stateInconsistent = true
-      leader.ackeRecv[other] = { connected: true, peerLastEpoch: mepoch, peerHistory: [...mhistory] as Txn[] as never }
+      leader.ackeRecv[other] = {
+        connected: true,
+        peerLastEpoch: mepoch,
+        peerHistory: [...mhistory] as ZabTxn[] as never,
+      }
       discard(draft, other, server)
       if (wasFormed) return sendNewLeader(draft, server, [other])
       if (!isFormed(leader.ackeRecv, config)) return
@@ -37,7 +41,7 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
       if (follower.acceptedEpoch !== message.mepoch) return loseLearner(draft, other, server)
       if (follower.zabState !== "SYNCHRONIZATION") draft.violatedInvariants.stateInconsistent = true
       follower.currentEpoch = follower.acceptedEpoch
-      follower.history = adopted(follower.history as readonly Txn[], message, config) as never
+      follower.history = adoptHistory(follower.history as readonly ZabTxn[], message, config) as never
       discard(draft, other, server)
       send(draft, server, other, { mtype: "ACKLD", mzxid: lastZxid(message.mhistory) })
     },
@@ -52,7 +56,7 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
       if (leader.zabState !== (wasFormed ? "BROADCAST" : "SYNCHRONIZATION"))
         draft.violatedInvariants.stateInconsistent = true
       leader.ackldRecv[other] = { connected: true }
-      leader.history = acknowledged(leader.history as readonly Txn[], other, mzxid) as never
+      leader.history = acknowledgeUpTo(leader.history as readonly ZabTxn[], other, mzxid) as never
       discard(draft, other, server)
       if (wasFormed) {
         const upTo = config.commitLdZxid === "lastCommitted" ? leader.lastCommitted.zxid : mzxid
@@ -60,7 +64,7 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
         return
       }
       if (!isFormed(leader.ackldRecv, config)) return
-      const zxid = lastZxid(leader.history as readonly Txn[])
+      const zxid = lastZxid(leader.history as readonly ZabTxn[])
       if (config.leaderDelivers === "beforeBroadcast") leader.lastCommitted = { index: leader.history.length, zxid }
       leader.zabState = "BROADCAST"
       broadcast(draft, server, connectedOf(leader.ackldRecv), { mtype: "COMMITLD", mzxid: zxid })
@@ -72,7 +76,7 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
     cites: ["published.zab-follower-process-commitld"],
     process(draft, { server, other }, { mzxid }) {
       const follower = serverIn(draft, server)
-      const history = follower.history as readonly Txn[]
+      const history = follower.history as readonly ZabTxn[]
       const index = zxidToIndex(history, mzxid)
       if (index !== 0 && !isIndexOf(history, index)) draft.violatedInvariants.proposalInconsistent = true
       follower.lastCommitted =
@@ -86,9 +90,9 @@ export function synchronisationActions(config: ZabConfig): readonly Action<ZabSt
 }
 
 /** Sends a leader's whole history. */
-function sendNewLeader(draft: ZabDraft, server: ServerId, to: readonly ServerId[]): void {
+function sendNewLeader(draft: ZabDraft, server: ZabServerId, to: readonly ZabServerId[]): void {
   const { acceptedEpoch, history } = serverIn(draft, server)
-  const mhistory = [...history] as Txn[]
+  const mhistory = [...history] as ZabTxn[]
   broadcast(draft, server, to, { mtype: "NEWLEADER", mepoch: acceptedEpoch, mhistory })
   logProposals(
     draft,
@@ -97,13 +101,13 @@ function sendNewLeader(draft: ZabDraft, server: ServerId, to: readonly ServerId[
   )
 }
 
-function noteLeader({ epochLeader }: ZabDraft, server: ServerId, epoch: number): void {
+function noteLeader({ epochLeader }: ZabDraft, server: ZabServerId, epoch: number): void {
   const known = epochLeader[epoch] ?? []
   if (!known.includes(server)) epochLeader[epoch] = [...known, server].sort((a, b) => a - b)
 }
 
 /** A follower's new history; see `tail` in the configuration. */
-function adopted(own: readonly Txn[], { mhistory }: Of<"NEWLEADER">, { tail }: ZabConfig): Txn[] {
+function adoptHistory(own: readonly ZabTxn[], { mhistory }: ZabMessageOf<"NEWLEADER">, { tail }: ZabConfig): ZabTxn[] {
   if (tail === "dropped") return [...mhistory]
   return [...mhistory, ...own.filter(({ zxid }) => mhistory.every((txn) => txn.zxid !== zxid))]
 }
@@ -116,13 +120,13 @@ function adopted(own: readonly Txn[], { mhistory }: Of<"NEWLEADER">, { tail }: Z
 function initialHistory(
   { ackeRecv, history }: Pick<ZabServer, "ackeRecv" | "history">,
   { initialHistory }: Pick<ZabConfig, "initialHistory">,
-): readonly Txn[] {
+): readonly ZabTxn[] {
   if (initialHistory === "own") return history
-  const all = sidsOf(ackeRecv).map((sid) => ackeRecv[sid] as ZabServer["ackeRecv"][ServerId])
+  const all = sidsOf(ackeRecv).map((sid) => ackeRecv[sid] as ZabServer["ackeRecv"][ZabServerId])
   return all.reduce((best, one) => (isMoreRecent(one, best) ? one : best)).peerHistory
 }
 
-type Summary = ZabServer["ackeRecv"][ServerId]
+type Summary = ZabServer["ackeRecv"][ZabServerId]
 
 function isMoreRecent(one: Summary, other: Summary): boolean {
   const difference = one.peerLastEpoch - other.peerLastEpoch || lastZxid(one.peerHistory) - lastZxid(other.peerHistory)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { acknowledged, lastAckIndex, withAck, zxidToIndex } from "./txns.ts"
+import { acknowledgeUpTo, lastAckIndex, withAck, zxidToIndex } from "./txns.ts"
 
 const txn = (zxid: number, ...ackSid: number[]) => ({ zxid, value: 0, ackSid, epoch: 1 })
 
@@ -11,8 +11,8 @@ test("a zxid that occurs twice has position -1, and a missing one is past the en
 
 test("acknowledgements count up to the first later transaction", () => {
   const history = [txn(1, 1), txn(3, 1), txn(2, 1)]
-  expect(acknowledged(history, 2, 2).map(({ ackSid }) => ackSid)).toEqual([[1, 2], [1], [1]])
-  expect(lastAckIndex(acknowledged(history, 2, 2), 2)).toBe(1)
+  expect(acknowledgeUpTo(history, 2, 2).map(({ ackSid }) => ackSid)).toEqual([[1, 2], [1], [1]])
+  expect(lastAckIndex(acknowledgeUpTo(history, 2, 2), 2)).toBe(1)
   expect(lastAckIndex(history, 2)).toBe(-1)
 })
 

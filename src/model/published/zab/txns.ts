@@ -1,7 +1,7 @@
 import type { Zxid } from "../../zookeeper/data/zxid.ts"
-import type { ServerId, Txn } from "./state.ts"
+import type { ZabServerId, ZabTxn } from "./state.ts"
 
-type History = readonly Txn[]
+type History = readonly ZabTxn[]
 
 /** The zxid of the last transaction, or 0 if there is none. */
 export const lastZxid = (history: History): Zxid => history.at(-1)?.zxid ?? 0
@@ -24,27 +24,27 @@ export const isIndexOf = (history: History, index: number): boolean => index >= 
  * The history after a server has acknowledged everything up to a zxid. Counting stops at the first transaction with a
  * later zxid.
  */
-export function acknowledged(history: History, server: ServerId, end: Zxid): Txn[] {
+export function acknowledgeUpTo(history: History, server: ZabServerId, end: Zxid): ZabTxn[] {
   const beyond = history.findIndex((txn) => txn.zxid > end)
   const count = beyond < 0 ? history.length : beyond
   return history.map((txn, index) => (index < count ? withAck(txn, server) : txn))
 }
 
 /** The transaction after a server has acknowledged it. */
-export const withAck = (txn: Txn, server: ServerId): Txn =>
+export const withAck = (txn: ZabTxn, server: ZabServerId): ZabTxn =>
   txn.ackSid.includes(server) ? txn : { ...txn, ackSid: [...txn.ackSid, server].sort((a, b) => a - b) }
 
 /** The last position that a server has acknowledged, or -1. */
-export function lastAckIndex(history: History, server: ServerId): number {
+export function lastAckIndex(history: History, server: ZabServerId): number {
   const last = history.findLastIndex(({ ackSid }) => ackSid.includes(server))
   return last < 0 ? -1 : last + 1
 }
 
 /** The history, with this server as the only one known to have it. */
-export const ownedBy = (history: History, server: ServerId): Txn[] =>
+export const ownedBy = (history: History, server: ZabServerId): ZabTxn[] =>
   history.map((txn) => ({ ...txn, ackSid: [server] }))
 
 export const isSameTxn = (
-  a: Pick<Txn, "zxid" | "value"> | undefined,
-  b: Pick<Txn, "zxid" | "value"> | undefined,
+  a: Pick<ZabTxn, "zxid" | "value"> | undefined,
+  b: Pick<ZabTxn, "zxid" | "value"> | undefined,
 ): boolean => a !== undefined && b !== undefined && a.zxid === b.zxid && a.value === b.value

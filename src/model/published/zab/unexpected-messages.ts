@@ -1,10 +1,10 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { ZabConfig } from "./config.ts"
 import type { ActorAndOther } from "./define-actions.ts"
-import { discard, type MessageType, pending } from "./messages.ts"
+import { discard, pending, type ZabMessageType } from "./messages.ts"
 import { serverIds, serverIn, type ZabState } from "./state.ts"
 
-const fromFollowers: ReadonlySet<MessageType> = new Set(["CEPOCH", "ACKEPOCH", "ACKLD", "ACK"])
+const fromFollowers: ReadonlySet<ZabMessageType> = new Set(["CEPOCH", "ACKEPOCH", "ACKLD", "ACK"])
 
 /**
  * Removes a message that no server would process. Without a wrong choice there is none. The recorder does not record

@@ -1,7 +1,7 @@
 import { choice } from "../../choice.ts"
 
 /** The known bugs of the current release, each with its fix. */
-export const corrections = {
+export const fixChoices = {
   load: choice(
     { toLogEnd: "current", committed: "unreleased" },
     "When a new transaction coordinator starts to work. `toLogEnd`: once it has read its log to the end, even if the last records are not committed. `committed`: once the high watermark has reached that end.",

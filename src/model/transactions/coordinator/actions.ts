@@ -1,43 +1,51 @@
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
-import { type Arrival, arrivals, callOf, isOnItsWay } from "../calls.ts"
+import { type CallArrival, callOf, isInFlight, listArrivals } from "../calls.ts"
 import { noteFaultOfId } from "../history.ts"
-import type { CoordinatorRequest, Produce } from "../requests.ts"
+import type { CoordinatorRequest, TxnProduce } from "../requests.ts"
 import { success } from "../requests.ts"
-import type { Call, Transactional, View } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TransactionalState, TransactionalView, TxnCall } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 import { addPartition, verifyPartition } from "./add-partitions.ts"
-import { type Context, completed, type Decision, isBusy, preparedResult } from "./decision.ts"
+import { isBusy, prepareComplete, preparedResult, type TxnDecision, type TxnDecisionContext } from "./decision.ts"
 import { endTxn } from "./end-txn.ts"
-import { abortedInSameEpoch, fence } from "./fence.ts"
+import { abortInSameEpoch, fence } from "./fence.ts"
 import { initProducerId } from "./init-producer-id.ts"
 import { loadCoordinator } from "./load.ts"
 import { awaitsMarkers } from "./markers.ts"
 import { markerVariants } from "./markers.variants.ts"
-import { carryOut, contextAt, knownAt, obstacleTo, type Place, places, writeActions } from "./writes.ts"
+import {
+  applyDecision,
+  type CoordinatorAndId,
+  createDecisionContext,
+  findRetriableError,
+  knownAt,
+  listCoordinatorsAndIds,
+  writeActions,
+} from "./writes.ts"
 
-type Basics = Pick<Action<Transactional>, "kind" | "cites" | "spends">
+type Basics = Pick<Action<TransactionalState>, "kind" | "cites" | "spends">
 
 const fencing = ["transactions.fencing-abort", "transactions.failed-fencing", "transactions.max-epoch"]
 
 /** All that a transaction coordinator does. */
-export const coordinatorActions = (transactions: Transactions): readonly Action<Transactional>[] => [
+export const coordinatorActions = (transactions: TransactionSetup): readonly Action<TransactionalState>[] => [
   loadCoordinator(transactions),
-  handling(transactions, "HandleInitProducerId", "InitProducerId", [
+  defineRequestAction(transactions, "HandleInitProducerId", "InitProducerId", [
     "transactions.init-producer-id",
     "transactions.own-epoch",
     "transactions.last-epoch",
     ...fencing,
   ]),
-  handling(transactions, "HandleAddPartitions", "AddPartitionsToTxn", ["transactions.add-partitions"]),
-  handling(transactions, "HandleEndTxn", "EndTxn", [
+  defineRequestAction(transactions, "HandleAddPartitions", "AddPartitionsToTxn", ["transactions.add-partitions"]),
+  defineRequestAction(transactions, "HandleEndTxn", "EndTxn", [
     "transactions.end-txn",
     "transactions.end-txn-retry",
     "transactions.commit-after-abort",
     "transactions.end-txn-while-prepared",
     "transactions.version",
   ]),
-  handling(
+  defineRequestAction(
     transactions,
     "VerifyPartition",
     "Produce",
@@ -49,7 +57,7 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
   ),
   ...writeActions(transactions),
   ...markerVariants(transactions),
-  unasked(
+  defineBackgroundAction(
     transactions,
     "CompleteTransaction",
     {
@@ -61,17 +69,17 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
       if (!known || known.pending || known.hasGivenUp || preparedResult(known.state) === null) return null
       return awaitsMarkers(transactions, state, place)
         ? null
-        : { answer: success, write: completed(current(known.state)) }
+        : { answer: success, write: prepareComplete(current(known.state)) }
     },
   ),
-  unasked(
+  defineBackgroundAction(
     transactions,
     "TimeOutTransaction",
     { kind: "fault", spends: "transactionTimeouts", cites: ["transactions.timeout", ...fencing] },
     (state, place) => timeOut(transactions, state, place),
   ),
   // The same timeout has no budget where nothing else would end the transaction.
-  unasked(
+  defineBackgroundAction(
     transactions,
     "AbortAbandonedTransaction",
     { kind: "healing", cites: ["transactions.timeout", ...fencing] },
@@ -80,7 +88,7 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
       return decision && isAbandoned(transactions, state, place) ? decision : null
     },
   ),
-  unasked(
+  defineBackgroundAction(
     transactions,
     "ExpireTransactionalId",
     { kind: "fault", spends: "idExpiries", cites: ["transactions.id-expiry"] },
@@ -91,8 +99,8 @@ export const coordinatorActions = (transactions: Transactions): readonly Action<
   ),
 ]
 
-/** What a coordinator makes of a request. With `Produce`, a leader asks about a record, and with KIP-890 that adds the partition. */
-export function decisionOn(context: Context, request: CoordinatorRequest | Produce): Decision {
+/** What a coordinator makes of a request. With `TxnProduce`, a leader asks about a record, and with KIP-890 that adds the partition. */
+export function decideRequest(context: TxnDecisionContext, request: CoordinatorRequest | TxnProduce): TxnDecision {
   switch (request.kind) {
     case "InitProducerId":
       return initProducerId(context, request)
@@ -107,18 +115,22 @@ export function decisionOn(context: Context, request: CoordinatorRequest | Produ
   }
 }
 
-function timeOut(transactions: Transactions, state: View, place: Place): Decision | null {
+function timeOut(
+  transactions: TransactionSetup,
+  state: TransactionalView,
+  place: CoordinatorAndId,
+): TxnDecision | null {
   const known = knownAt(state, place)
   if (known?.state.status !== "Ongoing" || isBusy(known)) return null
   if (transactions.rules.timeoutEpoch === "kept")
-    return { answer: success, write: abortedInSameEpoch(current(known.state)) }
-  const decision = fence(contextAt(transactions, state, place), current(known), success)
+    return { answer: success, write: abortInSameEpoch(current(known.state)) }
+  const decision = fence(createDecisionContext(transactions, state, place), current(known), success)
   // An attempt that fails and changes nothing is no step.
   return decision.write || decision.remember ? decision : null
 }
 
 /** Whether no running producer is in a transaction with the id's present identity. */
-function isAbandoned({ producers }: Transactions, state: View, place: Place): boolean {
+function isAbandoned({ producers }: TransactionSetup, state: TransactionalView, place: CoordinatorAndId): boolean {
   const open = knownAt(state, place)?.state
   return !producers.some((number) => {
     const { status, identity } = state.producers[number] ?? {}
@@ -131,51 +143,51 @@ function isAbandoned({ producers }: Transactions, state: View, place: Place): bo
 }
 
 /** A coordinator decides about one kind of request. */
-function handling(
-  transactions: Transactions,
+function defineRequestAction(
+  transactions: TransactionSetup,
   name: string,
-  kind: (CoordinatorRequest | Produce)["kind"],
+  kind: (CoordinatorRequest | TxnProduce)["kind"],
   cites: readonly string[],
-  arrives: (state: View, call: Call, broker: number) => boolean = (_state, call) => isOnItsWay(call),
-): Action<Transactional> {
-  const decided = (state: View, { call: callName, broker }: Arrival) => {
+  arrives: (state: TransactionalView, call: TxnCall, broker: number) => boolean = (_state, call) => isInFlight(call),
+): Action<TransactionalState> {
+  const decided = (state: TransactionalView, { call: callName, broker }: CallArrival) => {
     const call = callOf(state, callName, kind)
     if (call === null || !state.coordinators[broker] || !arrives(state, call, broker)) return null
     const place = { broker, id: call.request.id }
-    return { place, decision: decisionOn(contextAt(transactions, state, place), current(call.request)) }
+    return { place, decision: decideRequest(createDecisionContext(transactions, state, place), current(call.request)) }
   }
-  return action<Transactional, Arrival>(name, {
+  return action<TransactionalState, CallArrival>(name, {
     kind: "protocol",
     cites,
-    choices: arrivals(transactions, [...transactions.calls.producers, ...transactions.calls.late]),
+    choices: listArrivals(transactions, [...transactions.calls.producers, ...transactions.calls.late]),
     guard(state, arrival) {
       const found = decided(state, arrival)
-      return found !== null && obstacleTo(transactions, state, arrival.broker, found.decision) === null
+      return found !== null && findRetriableError(transactions, state, arrival.broker, found.decision) === null
     },
     effect(draft, arrival) {
       const found = decided(draft, arrival)
-      if (found !== null) carryOut(transactions, draft, found.place, found.decision, arrival.call)
+      if (found !== null) applyDecision(transactions, draft, found.place, found.decision, arrival.call)
     },
   })
 }
 
 /** A coordinator changes an id on its own, wherever `decide` gives a decision. */
-const unasked = (
-  transactions: Transactions,
+const defineBackgroundAction = (
+  transactions: TransactionSetup,
   name: string,
   basics: Basics,
-  decide: (state: View, place: Place) => Decision | null,
-): Action<Transactional> =>
-  action<Transactional, Place>(name, {
+  decide: (state: TransactionalView, place: CoordinatorAndId) => TxnDecision | null,
+): Action<TransactionalState> =>
+  action<TransactionalState, CoordinatorAndId>(name, {
     ...basics,
-    choices: places(transactions),
+    choices: listCoordinatorsAndIds(transactions),
     guard(state, place) {
       const decision = decide(state, place)
-      return decision !== null && obstacleTo(transactions, state, place.broker, decision) === null
+      return decision !== null && findRetriableError(transactions, state, place.broker, decision) === null
     },
     effect(draft, place) {
       const decision = decide(draft, place)
-      if (decision !== null) carryOut(transactions, draft, place, decision)
+      if (decision !== null) applyDecision(transactions, draft, place, decision)
       if (basics.spends && transactions.ids.length > 1) noteFaultOfId(draft, basics.spends, place.id)
     },
   })

@@ -1,31 +1,43 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import type { Identity, Protocol } from "../entries.ts"
+import type { ProducerIdAndEpoch, TxnProtocol } from "../entries.ts"
 import { success } from "../requests.ts"
-import { type Context, changedTo, type Decision, isBusy, mismatch, preparedResult, refuse } from "./decision.ts"
+import {
+  checkIdentity,
+  isBusy,
+  preparedResult,
+  refuse,
+  type TxnDecision,
+  type TxnDecisionContext,
+  transitionTo,
+} from "./decision.ts"
 
 /** The first partition starts a transaction: there is no request to begin one (handleAddPartitionsToTransaction). */
 export function addPartition(
-  { known }: Context,
-  identity: Identity,
+  { known }: TxnDecisionContext,
+  identity: ProducerIdAndEpoch,
   partition: PartitionName,
-  protocol: Protocol,
+  protocol: TxnProtocol,
   all: readonly PartitionName[] = [partition],
-): Decision {
+): TxnDecision {
   if (known === undefined) return refuse("INVALID_PRODUCER_ID_MAPPING")
   if (isBusy(known)) return refuse("CONCURRENT_TRANSACTIONS")
   const { state } = known
-  const error = mismatch(state, identity)
+  const error = checkIdentity(state, identity)
   if (error !== null) return refuse(error)
   const partitions = [...new Set([...state.partitions, ...all])].sort()
   if (state.status === "Ongoing" && partitions.length === state.partitions.length) return { answer: success }
-  return { answer: success, write: changedTo(state, { status: "Ongoing", partitions, protocol }) }
+  return { answer: success, write: transitionTo(state, { status: "Ongoing", partitions, protocol }) }
 }
 
 /** Tells a leader whether a producer of KIP-98 has added its partition. A pending change is ignored (handleVerifyPartitionsInTransaction). */
-export function verifyPartition({ known }: Context, identity: Identity, partition: PartitionName): Decision {
+export function verifyPartition(
+  { known }: TxnDecisionContext,
+  identity: ProducerIdAndEpoch,
+  partition: PartitionName,
+): TxnDecision {
   if (known === undefined) return refuse("INVALID_PRODUCER_ID_MAPPING")
   const { state } = known
-  const error = mismatch(state, identity)
+  const error = checkIdentity(state, identity)
   if (error !== null) return refuse(error)
   if (preparedResult(state) !== null) return refuse("CONCURRENT_TRANSACTIONS")
   return state.partitions.includes(partition) ? { answer: success } : refuse("INVALID_TXN_STATE")

@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest"
 import { decisionText, knowing, whileWriting } from "../../../../test/drivers/coordinator.ts"
-import type { Protocol, Result } from "../entries.ts"
-import { type Context, completed } from "./decision.ts"
+import type { TxnProtocol, TxnResult } from "../entries.ts"
+import { prepareComplete, type TxnDecisionContext } from "./decision.ts"
 import { endTxn } from "./end-txn.ts"
 
-const request = (protocol: Protocol, result: Result, producerEpoch: number, producerId = 1) =>
+const request = (protocol: TxnProtocol, result: TxnResult, producerEpoch: number, producerId = 1) =>
   ({ kind: "EndTxn", producer: 1, id: "app", protocol, result, identity: { producerId, producerEpoch } }) as const
-const end = (context: Context, ...asked: Parameters<typeof request>) => decisionText(endTxn(context, request(...asked)))
+const end = (context: TxnDecisionContext, ...asked: Parameters<typeof request>) =>
+  decisionText(endTxn(context, request(...asked)))
 
 const fenced = "PRODUCER_FENCED"
 const invalid = "INVALID_TXN_STATE"
@@ -63,7 +64,7 @@ describe("EndTxn for an id in epoch 5", () => {
   })
 
   it("is a retry only after an end of KIP-890 with `endTxnRetry: ownRaise`", () => {
-    const retry = (protocol: Protocol, rules = {}) =>
+    const retry = (protocol: TxnProtocol, rules = {}) =>
       end(knowing("CompleteAbort", { protocol }, rules), "KIP-890", "abort", 4)
     expect(retry("KIP-98")).toBe("ok 1/5")
     expect(retry("KIP-98", { endTxnRetry: "ownRaise" })).toBe(fenced)
@@ -75,7 +76,7 @@ describe("EndTxn of KIP-890 when the epochs run out", () => {
   it("answers with a new producer id, as its retry does, and keeps the old one for the markers", () => {
     const decision = endTxn(knowing("Ongoing", {}, { maxEpoch: 6 }), request("KIP-890", "commit", 5))
     expect(decisionText(decision)).toBe("PrepareCommit 1/6, ok 9/0")
-    const after = knowing("CompleteCommit", decision.write ? completed(decision.write) : {}, { maxEpoch: 6 })
+    const after = knowing("CompleteCommit", decision.write ? prepareComplete(decision.write) : {}, { maxEpoch: 6 })
     expect([5, 4].map((epoch) => end(after, "KIP-890", "commit", epoch))).toEqual([
       "ok 9/0",
       "INVALID_PRODUCER_ID_MAPPING",
@@ -83,7 +84,7 @@ describe("EndTxn of KIP-890 when the epochs run out", () => {
   })
 
   it("can only abort in the largest epoch, and not even that with `abortAtMaxEpoch: fails`", () => {
-    const at = (result: Result, rules = {}) =>
+    const at = (result: TxnResult, rules = {}) =>
       end(knowing("Ongoing", {}, { maxEpoch: 5, ...rules }), "KIP-890", result, 5)
     expect(at("abort")).toBe("PrepareAbort 1/5, ok 9/0")
     expect(at("commit")).toBe("UNKNOWN_SERVER_ERROR")

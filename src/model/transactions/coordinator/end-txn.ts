@@ -1,24 +1,24 @@
-import { identityOf, type Result, type Status, type TransactionState } from "../entries.ts"
+import { identityOf, type TransactionMetadata, type TxnResult, type TxnStatus } from "../entries.ts"
 import { type EndTxn, success } from "../requests.ts"
-import type { KnownId } from "../state.ts"
+import type { CachedTransaction } from "../state.ts"
 import {
-  type Context,
-  changedTo,
-  type Decision,
+  checkIdentity,
+  failEpochOverflow,
   identityAfter,
   isBusy,
   isExhausted,
-  mismatch,
-  overflows,
   preparedResult,
   refuse,
+  type TxnDecision,
+  type TxnDecisionContext,
+  transitionTo,
 } from "./decision.ts"
 
-const prepareOf = (result: Result): Status => (result === "commit" ? "PrepareCommit" : "PrepareAbort")
-const completeOf = (result: Result): Status => (result === "commit" ? "CompleteCommit" : "CompleteAbort")
+const prepareOf = (result: TxnResult): TxnStatus => (result === "commit" ? "PrepareCommit" : "PrepareAbort")
+const completeOf = (result: TxnResult): TxnStatus => (result === "commit" ? "CompleteCommit" : "CompleteAbort")
 
 /** The producer has its response once the decision is committed, and so before any marker is written. */
-export function endTxn(context: Context, request: EndTxn): Decision {
+export function endTxn(context: TxnDecisionContext, request: EndTxn): TxnDecision {
   if (context.known === undefined) return refuse("INVALID_PRODUCER_ID_MAPPING")
   return request.protocol === "KIP-98"
     ? endInSameEpoch(context.known, request)
@@ -26,18 +26,18 @@ export function endTxn(context: Context, request: EndTxn): Decision {
 }
 
 /** Nothing tells a late request from one that means the open transaction (TransactionCoordinator.endTransactionWithTV1). */
-function endInSameEpoch(known: KnownId, { identity, result }: EndTxn): Decision {
+function endInSameEpoch(known: CachedTransaction, { identity, result }: EndTxn): TxnDecision {
   const { state } = known
-  const error = mismatch(state, identity)
+  const error = checkIdentity(state, identity)
   if (error !== null) return refuse(error)
   if (isBusy(known)) return refuse("CONCURRENT_TRANSACTIONS")
   if (state.status === "Ongoing")
-    return { answer: success, write: changedTo(state, { status: prepareOf(result), protocol: "KIP-98" }) }
+    return { answer: success, write: transitionTo(state, { status: prepareOf(result), protocol: "KIP-98" }) }
   return state.status === completeOf(result) ? { answer: success } : refuse("INVALID_TXN_STATE")
 }
 
 /** TransactionCoordinator.endTransaction. */
-function endInNextEpoch(context: Context, known: KnownId, request: EndTxn): Decision {
+function endInNextEpoch(context: TxnDecisionContext, known: CachedTransaction, request: EndTxn): TxnDecision {
   const { rules } = context
   const { state } = known
   if (isBusy(known))
@@ -46,18 +46,18 @@ function endInNextEpoch(context: Context, known: KnownId, request: EndTxn): Deci
     return state.status === completeOf(request.result)
       ? { answer: { error: null, identity: identityOf(state) } }
       : refuse(fencesLateCommit(context, request) ? "PRODUCER_FENCED" : "INVALID_TXN_STATE")
-  const error = mismatch(state, request.identity)
+  const error = checkIdentity(state, request.identity)
   if (error !== null) return refuse(error)
   // A producer may abort without knowing whether one of its records has started a transaction.
   if (state.status !== "Ongoing" && request.result === "commit") return refuse("INVALID_TXN_STATE")
   if (state.producerEpoch === rules.maxEpoch && (request.result === "commit" || rules.abortAtMaxEpoch === "fails"))
-    return overflows(state, prepareOf(request.result))
-  const write = preparedInNextEpoch(context, state, request.result)
+    return failEpochOverflow(state, prepareOf(request.result))
+  const write = prepareInNextEpoch(context, state, request.result)
   return { answer: { error: null, identity: identityAfter(write) }, write }
 }
 
 /** A request with the identity before the present one counts as a retry of the request that ended the last transaction. */
-function isRetry({ rules }: Context, state: TransactionState, { identity }: EndTxn): boolean {
+function isRetry({ rules }: TxnDecisionContext, state: TransactionMetadata, { identity }: EndTxn): boolean {
   if (state.status !== "CompleteCommit" && state.status !== "CompleteAbort") return false
   const isOneBelow = identity.producerId === state.producerId && identity.producerEpoch + 1 === state.producerEpoch
   const isBeforeRotation = identity.producerId === state.previousId && identity.producerEpoch === rules.maxEpoch - 1
@@ -65,12 +65,12 @@ function isRetry({ rules }: Context, state: TransactionState, { identity }: EndT
 }
 
 /** The markers have the next epoch of the old producer id, also if a new one follows (TransactionMetadata.prepareAbortOrCommit). */
-export const preparedInNextEpoch = (
-  { rules, freshId }: Context,
-  state: TransactionState,
-  result: Result,
-): TransactionState =>
-  changedTo(state, {
+export const prepareInNextEpoch = (
+  { rules, freshId }: TxnDecisionContext,
+  state: TransactionMetadata,
+  result: TxnResult,
+): TransactionMetadata =>
+  transitionTo(state, {
     status: prepareOf(result),
     protocol: "KIP-890",
     producerEpoch: Math.min(state.producerEpoch + 1, rules.maxEpoch),
@@ -78,11 +78,11 @@ export const preparedInNextEpoch = (
     nextId: isExhausted(rules, state) ? freshId : null,
   })
 
-const isFencedEarly = ({ rules }: Context, state: TransactionState, { identity }: EndTxn): boolean =>
+const isFencedEarly = ({ rules }: TxnDecisionContext, state: TransactionMetadata, { identity }: EndTxn): boolean =>
   preparedResult(state) !== null &&
   identity.producerEpoch + 1 !== state.producerEpoch &&
   rules.endTxnWhilePrepared === "epochChecked"
 
 /** KAFKA-20785. */
-const fencesLateCommit = ({ rules }: Context, { result }: EndTxn): boolean =>
+const fencesLateCommit = ({ rules }: TxnDecisionContext, { result }: EndTxn): boolean =>
   result === "commit" && rules.commitAfterAbort === "fenced"

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest"
 import { decisionText, knowing, whileWriting } from "../../../../test/drivers/coordinator.ts"
-import type { Context } from "./decision.ts"
+import type { TxnDecisionContext } from "./decision.ts"
 import { initProducerId } from "./init-producer-id.ts"
 
-const decide = (context: Context, producerEpoch?: number, producerId = 1) => {
+const decide = (context: TxnDecisionContext, producerEpoch?: number, producerId = 1) => {
   const identity = producerEpoch === undefined ? null : { producerId, producerEpoch }
   return initProducerId(context, { kind: "InitProducerId", producer: 1, id: "app", identity })
 }

@@ -1,12 +1,20 @@
 import type { Draft } from "immer"
-import { type Identity, identityOf, type TransactionState } from "../entries.ts"
+import { identityOf, type ProducerIdAndEpoch, type TransactionMetadata } from "../entries.ts"
 import type { InitProducerId } from "../requests.ts"
-import type { Transactional } from "../state.ts"
-import { type Context, changedTo, type Decision, isBusy, isExhausted, overflows, refuse } from "./decision.ts"
+import type { TransactionalState } from "../state.ts"
+import {
+  failEpochOverflow,
+  isBusy,
+  isExhausted,
+  refuse,
+  type TxnDecision,
+  type TxnDecisionContext,
+  transitionTo,
+} from "./decision.ts"
 import { fence } from "./fence.ts"
 
 /** An id before its first InitProducerId is committed. */
-const unused = (producerId: number): TransactionState => ({
+const newMetadata = (producerId: number): TransactionMetadata => ({
   producerId,
   producerEpoch: -1,
   status: "Empty",
@@ -21,12 +29,12 @@ const unused = (producerId: number): TransactionState => ({
  * Gives a producer the next epoch of its id. An open transaction is aborted first, and the producer must ask again. No partition
  * learns of the new epoch otherwise (TransactionCoordinator.prepareInitProducerIdTransit).
  */
-export function initProducerId(context: Context, { identity }: InitProducerId): Decision {
+export function initProducerId(context: TxnDecisionContext, { identity }: InitProducerId): TxnDecision {
   const { rules, known, freshId } = context
   if (identity !== null && (known?.state.producerEpoch ?? -1) < 0 && rules.expiredId === "refused")
     return refuse("INVALID_PRODUCER_ID_MAPPING")
   if (known === undefined)
-    return { ...raiseEpoch(context, unused(freshId), identity), remember: { state: unused(freshId) } }
+    return { ...raiseEpoch(context, newMetadata(freshId), identity), remember: { state: newMetadata(freshId) } }
   const { state } = known
   if (isBusy(known)) return refuse("CONCURRENT_TRANSACTIONS")
   if (identity !== null && !isOwnProducerId(context, state, identity)) return refuse("PRODUCER_FENCED")
@@ -36,23 +44,31 @@ export function initProducerId(context: Context, { identity }: InitProducerId): 
   return fence(context, known, { error: "CONCURRENT_TRANSACTIONS" })
 }
 
-const isOwnProducerId = ({ rules }: Context, state: TransactionState, identity: Identity): boolean =>
+const isOwnProducerId = (
+  { rules }: TxnDecisionContext,
+  state: TransactionMetadata,
+  identity: ProducerIdAndEpoch,
+): boolean =>
   state.producerEpoch < 0 ||
   identity.producerId === state.producerId ||
   (identity.producerId === state.previousId && isExhausted(rules, identity))
 
 /** An abort that has failed may have raised the epoch in memory. */
-const isOutdated = (state: Identity, identity: Identity, isFencing = false): boolean =>
+const isOutdated = (state: ProducerIdAndEpoch, identity: ProducerIdAndEpoch, isFencing = false): boolean =>
   identity.producerId !== state.producerId || identity.producerEpoch < state.producerEpoch - (isFencing ? 1 : 0)
 
 /** TransactionMetadata.prepareIncrementProducerEpoch and prepareProducerIdRotation. */
-function raiseEpoch({ rules, freshId }: Context, state: TransactionState, asked: Identity | null): Decision {
-  const empty = (change: Partial<TransactionState>): Decision => {
-    const write = changedTo(state, { status: "Empty", ...change })
+function raiseEpoch(
+  { rules, freshId }: TxnDecisionContext,
+  state: TransactionMetadata,
+  asked: ProducerIdAndEpoch | null,
+): TxnDecision {
+  const empty = (change: Partial<TransactionMetadata>): TxnDecision => {
+    const write = transitionTo(state, { status: "Empty", ...change })
     return { answer: { error: null, identity: identityOf(write) }, write }
   }
   if (asked !== null && state.producerEpoch >= 0 && asked.producerEpoch !== state.producerEpoch) {
-    if (isExhausted(rules, state) && rules.retryAtLastEpoch === "fails") return overflows(state, "Empty")
+    if (isExhausted(rules, state) && rules.retryAtLastEpoch === "fails") return failEpochOverflow(state, "Empty")
     return asked.producerEpoch === state.lastEpoch ? empty({}) : refuse("PRODUCER_FENCED")
   }
   const lastEpoch = asked === null || state.producerEpoch < 0 ? null : state.producerEpoch
@@ -62,11 +78,11 @@ function raiseEpoch({ rules, freshId }: Context, state: TransactionState, asked:
 }
 
 /** A producer that is only idempotent gets a new id from any broker, whatever identity it names. */
-export function newIdentity({ issued }: Draft<Transactional>): Identity {
+export function newIdentity({ issued }: Draft<TransactionalState>): ProducerIdAndEpoch {
   issued.producerIds += 1
   return { producerId: issued.producerIds, producerEpoch: 0 }
 }
 
 /** A coordinator checks this first. `maxMs` is `transaction.max.timeout.ms`. */
-export const timeoutError = (timeoutMs: number, maxMs: number): "INVALID_TRANSACTION_TIMEOUT" | null =>
+export const validateTransactionTimeout = (timeoutMs: number, maxMs: number): "INVALID_TRANSACTION_TIMEOUT" | null =>
   timeoutMs > 0 && timeoutMs <= maxMs ? null : "INVALID_TRANSACTION_TIMEOUT"

@@ -3,16 +3,16 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
 import { findFirstKept } from "../../broker/replica/sparse-log.ts"
-import { type Entries, type TransactionalId, type TransactionState, transactionLog } from "../entries.ts"
-import type { Coordinator, Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import { type TransactionalId, type TransactionMetadata, type TxnLogEntries, transactionLog } from "../entries.ts"
+import type { TransactionalState, TxnCoordinator } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 import { sendMarkers } from "./markers.ts"
 
 /** The last state of each id in a coordinator's log, with its offset. */
-export function storedStates(
-  entries: Entries,
-): ReadonlyMap<TransactionalId, { state: TransactionState; offset: number }> {
-  const states = new Map<TransactionalId, { state: TransactionState; offset: number }>()
+export function readStoredStates(
+  entries: TxnLogEntries,
+): ReadonlyMap<TransactionalId, { state: TransactionMetadata; offset: number }> {
+  const states = new Map<TransactionalId, { state: TransactionMetadata; offset: number }>()
   for (let offset = findFirstKept(entries); offset < entries.length; offset += 1) {
     const content = entries[offset]?.content
     if (content?.kind !== "state") continue
@@ -26,8 +26,8 @@ export function storedStates(
  * A new leader reads its log to the end, and not only to the high watermark. It sends the markers of every prepared transaction at
  * once (TransactionStateManager.loadTransactionsForTxnTopicPartition).
  */
-export const loadCoordinator = (transactions: Transactions): Action<Transactional> =>
-  action<Transactional, { readonly broker: BrokerId }>("LoadCoordinator", {
+export const loadCoordinator = (transactions: TransactionSetup): Action<TransactionalState> =>
+  action<TransactionalState, { readonly broker: BrokerId }>("LoadCoordinator", {
     kind: "protocol",
     cites: ["transactions.coordinator", "transactions.load"],
     choices: transactions.logs.brokers.map((broker) => ({ broker })),
@@ -38,9 +38,9 @@ export const loadCoordinator = (transactions: Transactions): Action<Transactiona
     effect(draft, { broker }) {
       const log = transactions.logs.leader(draft, broker, transactionLog)
       if (log === null) return
-      const stored = [...storedStates(transactions.logs.isPlain ? log.entries : current(log.entries))]
+      const stored = [...readStoredStates(transactions.logs.isPlain ? log.entries : current(log.entries))]
       const ids = Object.fromEntries(stored.map(([id, { state }]) => [id, { state, pending: null }]))
-      draft.coordinators[broker] = { epoch: log.leaderEpoch, ids } as Draft<Coordinator>
+      draft.coordinators[broker] = { epoch: log.leaderEpoch, ids } as Draft<TxnCoordinator>
       for (const [id, { offset }] of stored) sendMarkers(transactions, draft, { broker, id }, offset)
     },
   })

@@ -1,24 +1,24 @@
 import type { Draft } from "immer"
 import { send } from "../calls.ts"
-import { identityOf, type Marker } from "../entries.ts"
-import type { Answer, WriteTxnMarkers } from "../requests.ts"
-import type { Transactional, View } from "../state.ts"
-import { markerCall, type Transactions } from "../transactions.ts"
+import { identityOf, type TxnMarker } from "../entries.ts"
+import type { TxnResponse, WriteTxnMarkers } from "../requests.ts"
+import type { TransactionalState, TransactionalView } from "../state.ts"
+import { markerCall, type TransactionSetup } from "../transactions.ts"
 import { preparedResult } from "./decision.ts"
-import type { Place } from "./writes.ts"
+import type { CoordinatorAndId } from "./writes.ts"
 
 /** If a transaction is prepared, sends a marker to each of its partitions (TransactionMarkerChannelManager.addTxnMarkersToSend). */
 export function sendMarkers(
-  { rules }: Transactions,
-  draft: Draft<Transactional>,
-  { broker, id }: Place,
+  { rules }: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  { broker, id }: CoordinatorAndId,
   decidedAt: number,
 ): void {
   const coordinator = draft.coordinators[broker]
   const state = coordinator?.ids[id]?.state
   const result = state && preparedResult(state)
   if (!coordinator || !state || !result) return
-  const marker: Marker = {
+  const marker: TxnMarker = {
     kind: "marker",
     ...identityOf(state),
     result,
@@ -36,17 +36,20 @@ export function sendMarkers(
     })
 }
 
-export const awaitsMarkers = ({ partitions }: Transactions, state: View, { broker, id }: Place): boolean =>
-  partitions.some((partition) => state.calls[markerCall(broker, id, partition)])
+export const awaitsMarkers = (
+  { partitions }: TransactionSetup,
+  state: TransactionalView,
+  { broker, id }: CoordinatorAndId,
+): boolean => partitions.some((partition) => state.calls[markerCall(broker, id, partition)])
 
 /**
  * A leader that rejects a marker knows a newer producer or coordinator. So this coordinator gives up, and the id stays prepared
  * until the next load. The other markers are in flight already (TransactionMarkerRequestCompletionHandler.onComplete).
  */
-export function receiveMarkerAnswer(
-  draft: Draft<Transactional>,
+export function receiveMarkerResponse(
+  draft: Draft<TransactionalState>,
   { coordinator, id }: WriteTxnMarkers,
-  { error }: Answer,
+  { error }: TxnResponse,
 ): void {
   const known = draft.coordinators[coordinator]?.ids[id]
   if (error !== null && known) known.hasGivenUp = true

@@ -2,40 +2,45 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId } from "../../broker/ids.ts"
-import { answerAsCoordinator } from "../answers.ts"
-import { move, retry } from "../calls.ts"
-import { type TransactionalId, type TransactionState, transactionLog } from "../entries.ts"
+import { respondAsCoordinator } from "../answers.ts"
+import { moveCall, retry } from "../calls.ts"
+import { type TransactionalId, type TransactionMetadata, transactionLog } from "../entries.ts"
 import { noteTransition, noteWrite } from "../history.ts"
 import { isCommitted } from "../logs.ts"
 import type { RetriableError } from "../requests.ts"
-import type { CallName, KnownId, PendingWrite, Transactional, View } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
-import { type Context, type Decision, preparedResult } from "./decision.ts"
+import type { CachedTransaction, CallName, PendingWrite, TransactionalState, TransactionalView } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
+import { preparedResult, type TxnDecision, type TxnDecisionContext } from "./decision.ts"
 import { sendMarkers } from "./markers.ts"
 
 /** One transactional id at one coordinator. */
-export interface Place {
+export interface CoordinatorAndId {
   readonly broker: BrokerId
   readonly id: TransactionalId
 }
 
-export const places = ({ logs, ids }: Transactions): readonly Place[] =>
+export const listCoordinatorsAndIds = ({ logs, ids }: TransactionSetup): readonly CoordinatorAndId[] =>
   logs.brokers.flatMap((broker) => ids.map((id) => ({ broker, id })))
 
-export const knownAt = (state: View, { broker, id }: Place): KnownId | undefined => state.coordinators[broker]?.ids[id]
+export const knownAt = (state: TransactionalView, { broker, id }: CoordinatorAndId): CachedTransaction | undefined =>
+  state.coordinators[broker]?.ids[id]
 
-export const contextAt = ({ rules }: Transactions, state: View, place: Place): Context => ({
+export const createDecisionContext = (
+  { rules }: TransactionSetup,
+  state: TransactionalView,
+  place: CoordinatorAndId,
+): TxnDecisionContext => ({
   rules,
   known: current(knownAt(state, place)),
   freshId: state.issued.producerIds + 1,
 })
 
 /** Why a coordinator can only tell the sender to try again. Null if it can carry out its decision. */
-export function obstacleTo(
-  { logs, rules }: Transactions,
-  state: View,
+export function findRetriableError(
+  { logs, rules }: TransactionSetup,
+  state: TransactionalView,
   broker: BrokerId,
-  decision: Decision,
+  decision: TxnDecision,
 ): RetriableError | null {
   if (decision.write !== undefined)
     return logs.takesWrites(state, broker, transactionLog) ? null : "COORDINATOR_NOT_AVAILABLE"
@@ -46,51 +51,55 @@ export function obstacleTo(
 }
 
 /** The coordinator writes first, and remembers once the write is committed (TransactionStateManager.appendTransactionToLog). */
-export function carryOut(
-  transactions: Transactions,
-  draft: Draft<Transactional>,
-  { broker, id }: Place,
-  { answer, write, remember, illegal }: Decision,
+export function applyDecision(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  { broker, id }: CoordinatorAndId,
+  { answer, write, remember, illegal }: TxnDecision,
   call: CallName | null = null,
 ): void {
   const coordinator = draft.coordinators[broker]
   if (!coordinator) return
-  if (remember) coordinator.ids[id] = { ...remember, pending: null } as Draft<KnownId>
+  if (remember) coordinator.ids[id] = { ...remember, pending: null } as Draft<CachedTransaction>
   if (illegal) draft.history.illegalTransition = { id, ...illegal }
   if (write === undefined) {
-    if (call !== null) answerAsCoordinator(transactions, draft, call, answer)
+    if (call !== null) respondAsCoordinator(transactions, draft, call, answer)
     return
   }
   noteTransition(draft, transactions.rules, id, coordinator.ids[id]?.state, write)
-  const state = write && asStored(transactions, write)
+  const state = write && toStoredState(transactions, write)
   const offset = transactions.logs.append(draft, broker, transactionLog, [{ kind: "state", id, state }])
   const pending: PendingWrite = { next: write, offset, call, answer }
-  coordinator.ids[id] = { ...current(coordinator.ids[id]), pending } as Draft<KnownId>
+  coordinator.ids[id] = { ...current(coordinator.ids[id]), pending } as Draft<CachedTransaction>
   const newestId = write?.nextId ?? write?.producerId ?? 0
   if (newestId > draft.issued.producerIds) draft.issued.producerIds = newestId
   const request = call === null ? undefined : draft.calls[call]?.request
   if (call === null || request === undefined || write === null) return
-  move(draft, call, { atCoordinator: broker })
+  moveCall(draft, call, { atCoordinator: broker })
   noteWrite(draft, request, { status: write.status, offset, leaderEpoch: coordinator.epoch })
 }
 
 /** The part of a state that its record holds (TransactionLog.valueToBytes). */
-function asStored({ rules }: Transactions, state: TransactionState): TransactionState {
+function toStoredState({ rules }: TransactionSetup, state: TransactionMetadata): TransactionMetadata {
   const omitsIds = (state.previousId ?? state.nextId) !== null && rules.storedProducerIds === "present"
   return { ...state, lastEpoch: null, ...(omitsIds && { previousId: null, nextId: null }) }
 }
 
 /** The request that still waits for a write. Its sender may have given up, and have sent another since. */
-function waitingFor(state: View, { broker, id }: Place, { call }: PendingWrite): CallName | null {
+function findWaitingCall(
+  state: TransactionalView,
+  { broker, id }: CoordinatorAndId,
+  { call }: PendingWrite,
+): CallName | null {
   const waiting = call === null ? null : state.calls[call]
   return waiting?.atCoordinator === broker && waiting.request.id === id ? call : null
 }
 
-export const writeActions = (transactions: Transactions): readonly Action<Transactional>[] => [
-  action<Transactional, Place>("ApplyTransactionState", {
+export const writeActions = (transactions: TransactionSetup): readonly Action<TransactionalState>[] => [
+  action<TransactionalState, CoordinatorAndId>("ApplyTransactionState", {
     kind: "protocol",
     cites: ["transactions.state-writes", "transactions.stored-state"],
-    choices: places(transactions),
+    choices: listCoordinatorsAndIds(transactions),
     guard(state, place) {
       const pending = knownAt(state, place)?.pending
       return !!pending && isCommitted(transactions.logs, state, place.broker, transactionLog, pending.offset)
@@ -100,23 +109,23 @@ export const writeActions = (transactions: Transactions): readonly Action<Transa
       const pending = current(knownAt(draft, place)?.pending)
       if (!ids || !pending) return
       if (pending.next === null) delete ids[place.id]
-      else ids[place.id] = { state: pending.next, pending: null } as Draft<KnownId>
+      else ids[place.id] = { state: pending.next, pending: null } as Draft<CachedTransaction>
       sendMarkers(transactions, draft, place, pending.offset)
-      const call = waitingFor(draft, place, pending)
-      if (call !== null) answerAsCoordinator(transactions, draft, call, pending.answer)
+      const call = findWaitingCall(draft, place, pending)
+      if (call !== null) respondAsCoordinator(transactions, draft, call, pending.answer)
     },
   }),
   // The record stays in the log. This coordinator forgets it, and the next one obeys it.
-  action<Transactional, Place>("TimeOutStateWrite", {
+  action<TransactionalState, CoordinatorAndId>("TimeOutStateWrite", {
     kind: "fault",
     spends: "stateWriteTimeouts",
     cites: ["transactions.failed-state-write"],
-    choices: places(transactions),
+    choices: listCoordinatorsAndIds(transactions),
     guard: (state, place) => !!knownAt(state, place)?.pending,
     effect(draft, place) {
       const known = draft.coordinators[place.broker]?.ids[place.id]
       if (!known?.pending) return
-      const call = waitingFor(draft, place, known.pending)
+      const call = findWaitingCall(draft, place, known.pending)
       if (staysPending(transactions, known)) known.isStuck = true
       known.pending = null
       if (call !== null) retry(draft, call, "COORDINATOR_NOT_AVAILABLE")
@@ -125,6 +134,6 @@ export const writeActions = (transactions: Transactions): readonly Action<Transa
 ]
 
 /** Older coordinators did not drop every change that had failed. A change to a Complete state is repeated in any case. */
-const staysPending = ({ rules }: Transactions, { state, pending }: KnownId): boolean =>
+const staysPending = ({ rules }: TransactionSetup, { state, pending }: CachedTransaction): boolean =>
   preparedResult(state) === null &&
   (rules.failedStateWrite === "staysPending" || (rules.failedStateWrite === "keepsExpiry" && pending?.next === null))

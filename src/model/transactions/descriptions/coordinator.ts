@@ -1,80 +1,88 @@
 import type { Happening } from "../../../engine/index.ts"
 import { joinWithAnd } from "../../story-parts.ts"
-import { storedStates } from "../coordinator/load.ts"
-import { type TransactionState, transactionLog } from "../entries.ts"
-import type { Request } from "../requests.ts"
+import { readStoredStates } from "../coordinator/load.ts"
+import { type TransactionMetadata, transactionLog } from "../entries.ts"
+import type { TxnRequest } from "../requests.ts"
 import { isLateCall } from "../transactions.ts"
-import { coordinatorName, entryName, identityText, isSame, requestContent, requestName } from "./names.ts"
-import { appendedTo, getsError, type Scene } from "./scene.ts"
+import { coordinatorName, describeEntry, describeRequestContent, formatIdentity, isSame, requestName } from "./names.ts"
+import { findAppended, getsError, type TxnStepContext } from "./scene.ts"
 
 /** What a transaction coordinator has loaded, decided and sent in a step. */
-export const coordinatorNews = (scene: Scene): readonly Happening[] =>
-  [...loaded(scene), ...decided(scene), ...markersSent(scene)].map((does) => ({
+export const describeCoordinatorChanges = (context: TxnStepContext): readonly Happening[] =>
+  [...describeLoad(context), ...describeDecision(context), ...describeMarkers(context)].map((does) => ({
     who:
-      scene.action === "LoadCoordinator" && scene.broker === 0 ? "the new coordinator" : coordinatorName(scene.broker),
+      context.action === "LoadCoordinator" && context.broker === 0
+        ? "the new coordinator"
+        : coordinatorName(context.broker),
     does,
   }))
 
-function loaded({ transactions, before, after, broker, action }: Scene): readonly string[] {
+function describeLoad({ transactions, before, after, broker, action }: TxnStepContext): readonly string[] {
   const log = transactions.logs.leader(after, broker, transactionLog)
   if (action !== "LoadCoordinator" || log === null || before.coordinators[broker]) return []
-  return [...storedStates(log.entries)].map(([id, { state, offset }]) => {
+  return [...readStoredStates(log.entries)].map(([id, { state, offset }]) => {
     const caveat = offset < log.highWatermark ? "" : " without waiting until all replicas have it"
-    return `loads ${entryName({ kind: "state", id, state })}${ofId(transactions.ids, id)}${caveat}`
+    return `loads ${describeEntry({ kind: "state", id, state })}${ofId(transactions.ids, id)}${caveat}`
   })
 }
 
 const ofId = (ids: readonly string[], id: string): string => (ids.length > 1 ? ` for ${id}` : "")
 
-function decided(scene: Scene): readonly string[] {
-  const { transactions, before, call, broker, action } = scene
-  const record = appendedTo(scene, transactionLog)
-  if (record?.kind !== "state") return call && isForCoordinator(action) ? withoutWrite(scene, call.request) : []
+function describeDecision(context: TxnStepContext): readonly string[] {
+  const { transactions, before, call, broker, action } = context
+  const record = findAppended(context, transactionLog)
+  if (record?.kind !== "state")
+    return call && isForCoordinator(action) ? describeWithoutWrite(context, call.request) : []
   const { id, state } = record
   if (state === null) return []
   const known = before.coordinators[broker]?.ids[id]?.state
-  const writes = `writes ${state.status}${known && isSame(known, state) ? "" : ` with ${identityText(transactions, state)}`}`
+  const writes = `writes ${state.status}${known && isSame(known, state) ? "" : ` with ${formatIdentity(transactions, state)}`}`
   if (!call || call.request.kind === "WriteTxnMarkers") return [`${writes}${ofId(transactions.ids, id)}`]
-  return withWrite(scene, call.request, state, writes)
+  return describeWrite(context, call.request, state, writes)
 }
 
 const isForCoordinator = (action: string): boolean =>
   ["HandleInitProducerId", "HandleAddPartitions", "HandleEndTxn", "VerifyPartition"].includes(action)
 
-type OfProducer = Exclude<Request, { kind: "WriteTxnMarkers" }>
+type OfProducer = Exclude<TxnRequest, { kind: "WriteTxnMarkers" }>
 
-const described = ({ transactions, name }: Scene, request: OfProducer): string =>
-  `the ${isLateCall(name) ? "late " : ""}${requestName(request)} of producer ${request.producer} (${requestContent(transactions, request)})`
+const describeRequest = ({ transactions, name }: TxnStepContext, request: OfProducer): string =>
+  `the ${isLateCall(name) ? "late " : ""}${requestName(request)} of producer ${request.producer} (${describeRequestContent(transactions, request)})`
 
-function withWrite(scene: Scene, request: OfProducer, state: TransactionState, writes: string): readonly string[] {
-  const known = scene.before.coordinators[scene.broker]?.ids[request.id]?.state
-  const asked = described(scene, request)
-  if (request.kind === "Produce" && !isLateCall(scene.name))
+function describeWrite(
+  context: TxnStepContext,
+  request: OfProducer,
+  state: TransactionMetadata,
+  writes: string,
+): readonly string[] {
+  const known = context.before.coordinators[context.broker]?.ids[request.id]?.state
+  const asked = describeRequest(context, request)
+  if (request.kind === "Produce" && !isLateCall(context.name))
     return [`adds ${request.partition} to t${request.written.transaction}`]
   if ("partition" in request)
-    return isLateCall(scene.name)
+    return isLateCall(context.name)
       ? [`adds ${request.partition} to a transaction for ${asked}`]
       : [`adds ${request.partition} to the transaction of producer ${request.producer}`]
   if (request.kind === "InitProducerId" && state.status === "PrepareAbort" && known)
-    return [`aborts the open transaction of ${identityText(scene.transactions, known)} because of ${asked}`, writes]
+    return [`aborts the open transaction of ${formatIdentity(context.transactions, known)} because of ${asked}`, writes]
   return [`accepts ${asked}${known ? "" : " for an id that it does not know"}`, writes]
 }
 
-function withoutWrite(scene: Scene, request: Request): readonly string[] {
+function describeWithoutWrite(context: TxnStepContext, request: TxnRequest): readonly string[] {
   if (request.kind === "WriteTxnMarkers") return []
-  const { transactions, before, after, name, broker } = scene
+  const { transactions, before, after, name, broker } = context
   const isVerified = after.calls[name]?.atLeader?.stage === "verified"
   if (!before.history.illegalTransition && after.history.illegalTransition)
-    return [`throws an exception at ${described(scene, request)}`]
+    return [`throws an exception at ${describeRequest(context, request)}`]
   if (request.kind === "Produce" && !isVerified)
     return [
-      `tells the leader of ${request.partition} to reject ${entryName(request.written)} (${identityText(scene.transactions, request.written)})`,
+      `tells the leader of ${request.partition} to reject ${describeEntry(request.written)} (${formatIdentity(context.transactions, request.written)})`,
     ]
-  if (isLateCall(name) && !isVerified) return [`writes nothing for ${described(scene, request)}`]
-  if (getsError(scene, request.producer)) return [`rejects ${described(scene, request)}`]
-  if (!("partition" in request)) return [`treats ${described(scene, request)} as a retry, and returns success`]
+  if (isLateCall(name) && !isVerified) return [`writes nothing for ${describeRequest(context, request)}`]
+  if (getsError(context, request.producer)) return [`rejects ${describeRequest(context, request)}`]
+  if (!("partition" in request)) return [`treats ${describeRequest(context, request)} as a retry, and returns success`]
   const log = transactions.logs.leader(after, broker, transactionLog)
-  const offset = storedStates(log?.entries ?? []).get(request.id)?.offset ?? 0
+  const offset = readStoredStates(log?.entries ?? []).get(request.id)?.offset ?? 0
   const isLoaded = log?.entries[offset]?.epoch !== log?.leaderEpoch
   const confirms = `confirms that ${request.partition} is in the transaction`
   if (isLoaded && offset >= (log?.highWatermark ?? 0))
@@ -82,7 +90,7 @@ function withoutWrite(scene: Scene, request: Request): readonly string[] {
   return isLateCall(name) ? [confirms] : []
 }
 
-function markersSent({ transactions, before, after, broker }: Scene): readonly string[] {
+function describeMarkers({ transactions, before, after, broker }: TxnStepContext): readonly string[] {
   const sent = transactions.calls.markers.flatMap((name) => {
     const request = before.calls[name] ? undefined : after.calls[name]?.request
     return request?.kind === "WriteTxnMarkers" && request.coordinator === broker ? [request] : []

@@ -1,18 +1,18 @@
 import type { Happening } from "../../../engine/index.ts"
 import { type ActionDescriptions, describeAction, type TimelinePart } from "../../story-parts.ts"
 import { offsetsLog } from "../entries.ts"
-import { groupDeeds, groupNews } from "../group/descriptions.ts"
-import type { Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
-import { coordinatorNews } from "./coordinator.ts"
-import { answerNews, arrowOf, lateMessages } from "./messages.ts"
+import { describeGroupChanges, groupActionDescriptions } from "../group/descriptions.ts"
+import type { TransactionalState } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
+import { describeCoordinatorChanges } from "./coordinator.ts"
+import { createArrow, describeResponse, lateMessages } from "./messages.ts"
 import { coordinatorName, leaderName, requestName } from "./names.ts"
-import { leaderNews, readNews, slowReadNews } from "./partitions.ts"
-import { placeOf } from "./places.ts"
-import { producerNews } from "./producers.ts"
-import { reasonsOf } from "./reasons.ts"
-import { type Scene, sceneOf } from "./scene.ts"
-import { legendOf, summaryOf } from "./summary.ts"
+import { describeLeaderChanges, describeRead, describeSlowRead } from "./partitions.ts"
+import { describeViolation } from "./places.ts"
+import { describeProducerChanges } from "./producers.ts"
+import { explainViolation } from "./reasons.ts"
+import { createStepContext, type TxnStepContext } from "./scene.ts"
+import { createLegend, summariseTransactions } from "./summary.ts"
 
 const producer = "producer {producer}"
 
@@ -20,7 +20,7 @@ const producer = "producer {producer}"
  * Descriptions of the actions of transactions. `{coordinator}` and `{leader}` are the broker of the choice in that role, and `{sender}` and
  * `{request}` describe its call. The other parts of the timeline tell what a step has changed, so most of these words are minor.
  */
-const deeds: ActionDescriptions = {
+const actionDescriptions: ActionDescriptions = {
   StartProducer: [producer, "starts"],
   BeginTransaction: [producer, "begins a transaction", "minor"],
   CrashProducer: [producer, "crashes"],
@@ -52,28 +52,35 @@ const deeds: ActionDescriptions = {
   AppendMarker: ["{leader}", "receives a marker from {sender}", "minor"],
   AcknowledgeAppend: ["{leader}", "acknowledges the {request} of {sender}", "minor"],
 
-  ...groupDeeds,
+  ...groupActionDescriptions,
 }
 
 /** What a trace shows of transactions, whatever keeps their logs. */
-export const transactionStory = (transactions: Transactions): TimelinePart<Transactional> => ({
-  summary: (state) => summaryOf(transactions, state),
+export const createTransactionTimeline = (transactions: TransactionSetup): TimelinePart<TransactionalState> => ({
+  summary: (state) => summariseTransactions(transactions, state),
   happenings(before, after, step) {
-    const scene = sceneOf(transactions, before, after, step)
-    return [deedOf, coordinatorNews, leaderNews, answerNews, groupNews, producerNews, slowReadNews, readNews].flatMap(
-      (tell) => tell(scene),
-    )
+    const context = createStepContext(transactions, before, after, step)
+    return [
+      describeChosenAction,
+      describeCoordinatorChanges,
+      describeLeaderChanges,
+      describeResponse,
+      describeGroupChanges,
+      describeProducerChanges,
+      describeSlowRead,
+      describeRead,
+    ].flatMap((describe) => describe(context))
   },
   messages: (state) => lateMessages(transactions, state),
-  place: (_state, where, property) => placeOf(where, property),
+  place: (_state, where, property) => describeViolation(where, property),
   reasons: (state, where, property) =>
-    placeOf(where, property) ? reasonsOf(transactions, state, where, property) : [],
-  legend: legendOf(transactions),
+    describeViolation(where, property) ? explainViolation(transactions, state, where, property) : [],
+  legend: createLegend(transactions),
 })
 
-function deedOf(scene: Scene): readonly Happening[] {
-  const { action, choice, broker } = scene
-  const request = scene.call?.request
+function describeChosenAction(context: TxnStepContext): readonly Happening[] {
+  const { action, choice, broker } = context
+  const request = context.call?.request
   const sender =
     request?.kind === "WriteTxnMarkers"
       ? coordinatorName(request.coordinator)
@@ -88,9 +95,9 @@ function deedOf(scene: Scene): readonly Happening[] {
     sender: request ? sender : "a client",
     request: request ? `${requestName(request)} request` : "request",
   }
-  const arrow = arrowOf(scene)
-  return describeAction(deeds, { action, choice: { ...choice, ...roles } }).map((deed) => ({
-    ...deed,
+  const arrow = createArrow(context)
+  return describeAction(actionDescriptions, { action, choice: { ...choice, ...roles } }).map((description) => ({
+    ...description,
     ...(arrow && { arrow }),
   }))
 }

@@ -1,34 +1,36 @@
 import type { Arrow, Happening, Message } from "../../../engine/index.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { isOnItsWay } from "../calls.ts"
-import type { Request } from "../requests.ts"
-import type { View } from "../state.ts"
-import { isLateCall, type Transactions } from "../transactions.ts"
-import { partitionLane, requestContent, requestName } from "./names.ts"
-import type { Scene } from "./scene.ts"
+import { isInFlight } from "../calls.ts"
+import type { TxnRequest } from "../requests.ts"
+import type { TransactionalView } from "../state.ts"
+import { isLateCall, type TransactionSetup } from "../transactions.ts"
+import { describeRequestContent, partitionLane, requestName } from "./names.ts"
+import type { TxnStepContext } from "./scene.ts"
 
 const lane = (broker: BrokerId, role: string): string => (broker === 0 ? role : `broker ${broker}`)
 
-const senderOf = (request: Request): string =>
+const senderOf = (request: TxnRequest): string =>
   request.kind === "WriteTxnMarkers" ? lane(request.coordinator, "coordinator") : `producer ${request.producer}`
 
 /** A request goes to a role. Only its arrival shows which broker has that role. */
-const receiverOf = (request: Request): string =>
+const receiverOf = (request: TxnRequest): string =>
   "partition" in request && request.kind !== "AddPartitionsToTxn" ? partitionLane(request.partition) : "coordinator"
 
 /** The requests whose senders no longer wait for a response. */
-export const lateMessages = (transactions: Transactions, state: View): readonly Message[] =>
+export const lateMessages = (transactions: TransactionSetup, state: TransactionalView): readonly Message[] =>
   transactions.calls.late.flatMap((name) => {
     const call = state.calls[name]
-    if (!isOnItsWay(call)) return []
+    if (!isInFlight(call)) return []
     const { request } = call
     const from = senderOf(request)
     const to = receiverOf(request)
-    return [{ from, to, name: `${requestName(request)} request`, content: requestContent(transactions, request) }]
+    return [
+      { from, to, name: `${requestName(request)} request`, content: describeRequestContent(transactions, request) },
+    ]
   })
 
 /** The message that arrives in a step. */
-export function arrowOf({ action, choice, call, name, broker, before }: Scene): Arrow | undefined {
+export function createArrow({ action, choice, call, name, broker, before }: TxnStepContext): Arrow | undefined {
   if (action === "ApplyTransactionState") {
     const asked = before.coordinators[broker]?.ids[String(choice.id)]?.pending?.call ?? ""
     const waiting = isLateCall(asked) ? null : before.calls[asked]
@@ -49,12 +51,12 @@ export function arrowOf({ action, choice, call, name, broker, before }: Scene): 
 }
 
 /** The response to a request that needs no write, and so is answered in the step in which it arrives. */
-export function answerNews(scene: Scene): readonly Happening[] {
-  const { after, name, choice } = scene
-  const arrow = arrowOf(scene)
+export function describeResponse(context: TxnStepContext): readonly Happening[] {
+  const { after, name, choice } = context
+  const arrow = createArrow(context)
   const now = after.calls[name]
-  const isAnswered = !now || isOnItsWay(now) || now.atLeader?.stage === "verified"
-  if (!arrow || !scene.call || choice.broker === undefined || isLateCall(name) || !isAnswered) return []
+  const hasResponse = !now || isInFlight(now) || now.atLeader?.stage === "verified"
+  if (!arrow || !context.call || choice.broker === undefined || isLateCall(name) || !hasResponse) return []
   const { from, to } = arrow
   return [{ who: to, does: `responds to ${from}`, isMinor: true, arrow: { from: to, to: from, says: "response" } }]
 }

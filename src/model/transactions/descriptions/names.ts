@@ -1,9 +1,9 @@
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import { type Content, type Identity, offsetsLog } from "../entries.ts"
+import { offsetsLog, type ProducerIdAndEpoch, type TxnLogContent } from "../entries.ts"
 import type { LeaderLog } from "../logs.ts"
-import type { Request } from "../requests.ts"
-import type { View } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TxnRequest } from "../requests.ts"
+import type { TransactionalView } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 
 /* With one log for each partition, a reader sees no brokers. The one that stands for all has the number 0. */
 
@@ -21,17 +21,19 @@ export function leaderName(broker: BrokerId, partition: PartitionName): string {
 }
 
 /** The first producer id of each transactional id needs no mention. */
-export const identityText = ({ ids }: Transactions, { producerId, producerEpoch }: Identity): string =>
+export const formatIdentity = ({ ids }: TransactionSetup, { producerId, producerEpoch }: ProducerIdAndEpoch): string =>
   `${producerId > ids.length ? `producer id ${producerId}, ` : ""}epoch ${producerEpoch}`
 
-export const shortIdentity = ({ ids }: Transactions, { producerId, producerEpoch }: Identity): string =>
-  `${producerId > ids.length ? `p${producerId}` : ""}e${producerEpoch}`
+export const formatShortIdentity = (
+  { ids }: TransactionSetup,
+  { producerId, producerEpoch }: ProducerIdAndEpoch,
+): string => `${producerId > ids.length ? `p${producerId}` : ""}e${producerEpoch}`
 
-export const isSame = (a: Identity, b: Identity): boolean =>
+export const isSame = (a: ProducerIdAndEpoch, b: ProducerIdAndEpoch): boolean =>
   a.producerId === b.producerId && a.producerEpoch === b.producerEpoch
 
 /** An entry of a log in a few characters. */
-export function entryText(content: Content): string {
+export function formatEntry(content: TxnLogContent): string {
   if (content.kind === "marker") return content.result === "commit" ? "C" : "A"
   if (content.kind === "state") return content.state?.status ?? "deleted"
   if (content.kind === "assignment") return `g${content.generation}`
@@ -40,37 +42,44 @@ export function entryText(content: Content): string {
 }
 
 /** An entry of a log in words. */
-export function entryName(content: Content): string {
+export function describeEntry(content: TxnLogContent): string {
   if (content.kind === "marker") return `the ${content.result} marker`
   if (content.kind === "assignment") return `generation ${content.generation}`
   if (content.kind === "state")
-    return content.state?.status === "Ongoing" ? `Ongoing (${content.state.partitions.join(", ")})` : entryText(content)
+    return content.state?.status === "Ongoing"
+      ? `Ongoing (${content.state.partitions.join(", ")})`
+      : formatEntry(content)
   const of = "transaction" in content ? ` of t${content.transaction}` : ""
   return `${content.kind === "offset" ? `offset ${content.offset}` : "a record"}${of}`
 }
 
 /** The name in Kafka's protocol. */
-export function requestName(request: Request): string {
+export function requestName(request: TxnRequest): string {
   if (request.kind === "Produce" && request.written.kind === "offset") return "TxnOffsetCommit"
   return request.kind === "AddPartitionsToTxn" && request.partition === offsetsLog ? "AddOffsetsToTxn" : request.kind
 }
 
 /** What a request carries, in a few words. */
-export function requestContent(transactions: Transactions, request: Request): string {
-  if (request.kind === "OffsetCommit") return entryName(request.committed)
-  if (request.kind === "Produce") return `${entryText(request.written)}, ${identityText(transactions, request.written)}`
+export function describeRequestContent(transactions: TransactionSetup, request: TxnRequest): string {
+  if (request.kind === "OffsetCommit") return describeEntry(request.committed)
+  if (request.kind === "Produce")
+    return `${formatEntry(request.written)}, ${formatIdentity(transactions, request.written)}`
   if (request.kind === "WriteTxnMarkers")
-    return `${request.marker.result}, ${identityText(transactions, request.marker)}`
-  const identity = request.identity ? identityText(transactions, request.identity) : "no epoch"
+    return `${request.marker.result}, ${formatIdentity(transactions, request.marker)}`
+  const identity = request.identity ? formatIdentity(transactions, request.identity) : "no epoch"
   return request.kind === "EndTxn" ? `${request.result}, ${identity}` : identity
 }
 
 /** The log of a partition at the leader with the highest epoch. */
-export const newestLog = ({ logs }: Transactions, state: View, partition: PartitionName): LeaderLog | undefined =>
+export const newestLog = (
+  { logs }: TransactionSetup,
+  state: TransactionalView,
+  partition: PartitionName,
+): LeaderLog | undefined =>
   logs.brokers
     .flatMap((broker) => logs.leader(state, broker, partition) ?? [])
     .toSorted((a, b) => b.leaderEpoch - a.leaderEpoch)[0]
 
 /** The entries of a log that have a content, from an offset on. */
-export const contentsOf = (log: LeaderLog | null | undefined, from = 0): readonly Content[] =>
+export const contentsOf = (log: LeaderLog | null | undefined, from = 0): readonly TxnLogContent[] =>
   (log?.entries ?? []).slice(from).flatMap((entry) => entry?.content ?? [])

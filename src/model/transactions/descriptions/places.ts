@@ -1,9 +1,9 @@
 import type { Where } from "../../../engine/index.ts"
 import { fillTemplate, joinWithAnd } from "../../story-parts.ts"
-import { groupPlaces } from "../group/descriptions.ts"
+import { groupViolationTemplates } from "../group/descriptions.ts"
 
 /** Sentences for `where`, by the name of the property and its `what`, or by the name alone. */
-const places: Readonly<Record<string, string>> = {
+const violationTemplates: Readonly<Record<string, string>> = {
   "one-outcome": "Consumers can read t{transaction} in {visibleIn}, but it is aborted in {abortedIn}.",
   "only-committed-is-visible":
     "Consumers can read t{transaction} at offset {offset} of {partition}, although its application has not asked to commit it.",
@@ -39,12 +39,12 @@ const places: Readonly<Record<string, string>> = {
     "The transactional id {id} stays in {status}, so no new producer can start with it.",
   "transactions-end: a hanging transaction": "The last stable offset of {partition} stays at {offset}.",
   "transactions-end: a waiting producer": "Producer {producer} never gets its response.",
-  ...groupPlaces,
+  ...groupViolationTemplates,
 }
 
 /** Where a property of transactions is violated. */
-export function placeOf(where: Where, property: string): string | undefined {
-  const template = places[`${property}: ${where.what}`] ?? places[property]
+export function describeViolation(where: Where, property: string): string | undefined {
+  const template = violationTemplates[`${property}: ${where.what}`] ?? violationTemplates[property]
   return (
     template &&
     fillTemplate(template, {

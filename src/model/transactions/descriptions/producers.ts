@@ -1,35 +1,42 @@
 import type { Happening } from "../../../engine/index.ts"
 import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import type { ProducerNumber } from "../requests.ts"
-import { identityText, isSame } from "./names.ts"
-import { getsError, type Scene } from "./scene.ts"
+import { formatIdentity, isSame } from "./names.ts"
+import { getsError, type TxnStepContext } from "./scene.ts"
 
 /** What producers and their applications have learned and called in a step. */
-export const producerNews = (scene: Scene): readonly Happening[] =>
-  scene.transactions.producers.flatMap((producer) =>
-    [...answers(scene, producer), ...calls(scene, producer), ...raises(scene, producer)].map((does) => ({
+export const describeProducerChanges = (context: TxnStepContext): readonly Happening[] =>
+  context.transactions.producers.flatMap((producer) =>
+    [
+      ...describeResponses(context, producer),
+      ...describeCalls(context, producer),
+      ...describeEpochBump(context, producer),
+    ].map((does) => ({
       who: `producer ${producer}`,
       does,
     })),
   )
 
-function answers(scene: Scene, producer: ProducerNumber): readonly string[] {
-  const { before, after } = scene
+function describeResponses(context: TxnStepContext, producer: ProducerNumber): readonly string[] {
+  const { before, after } = context
   const [old = [], now = []] = [before, after].map(({ history }) => history.identities[producer])
   const error = after.history.producerErrors[producer]
   const hasFailed = after.producers[producer]?.status === "failed"
   return [
-    ...selectWhere([getsError(scene, producer), hasFailed ? `fails${error ? ` with ${error}` : ""}` : `gets ${error}`]),
+    ...selectWhere([
+      getsError(context, producer),
+      hasFailed ? `fails${error ? ` with ${error}` : ""}` : `gets ${error}`,
+    ]),
     ...now.slice(old.length).map((identity) => {
-      const other = scene.transactions.producers.find(
+      const other = context.transactions.producers.find(
         (one) => one !== producer && after.history.identities[one]?.some((its) => isSame(its, identity)),
       )
-      return `gets ${identityText(scene.transactions, identity)}${other === undefined ? "" : `, which producer ${other} was given too`}`
+      return `gets ${formatIdentity(context.transactions, identity)}${other === undefined ? "" : `, which producer ${other} was given too`}`
     }),
   ]
 }
 
-const calls = ({ before, after }: Scene, producer: ProducerNumber): readonly string[] =>
+const describeCalls = ({ before, after }: TxnStepContext, producer: ProducerNumber): readonly string[] =>
   Object.entries(after.history.begun).flatMap(([number, now]) => {
     const old = before.history.begun[Number(number)]
     const records = now.writes.filter(({ payload }) => payload.kind === "record")
@@ -48,7 +55,7 @@ const calls = ({ before, after }: Scene, producer: ProducerNumber): readonly str
         )
   })
 
-function raises({ before, after }: Scene, producer: ProducerNumber): readonly string[] {
+function describeEpochBump({ before, after }: TxnStepContext, producer: ProducerNumber): readonly string[] {
   const old = before.producers[producer]
   const now = after.producers[producer]
   return selectWhere([

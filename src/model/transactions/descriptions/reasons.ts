@@ -2,55 +2,71 @@ import type { Where } from "../../../engine/index.ts"
 import type { PartitionName } from "../../broker/state.ts"
 import { joinWithAnd, selectWhere } from "../../story-parts.ts"
 import { preparedResult } from "../coordinator/decision.ts"
-import { storedStates } from "../coordinator/load.ts"
-import { type Marker, type TransactionState, transactionLog } from "../entries.ts"
-import { groupReasons } from "../group/descriptions.ts"
-import { type Placed, writesIn } from "../partition/stable-offset.ts"
-import type { Transactional } from "../state.ts"
-import { protocolOf, type Transactions } from "../transactions.ts"
+import { readStoredStates } from "../coordinator/load.ts"
+import { type TransactionMetadata, type TxnMarker, transactionLog } from "../entries.ts"
+import { explainGroupViolation } from "../group/descriptions.ts"
+import { type LoggedWrite, listWrites } from "../partition/stable-offset.ts"
+import type { TransactionalState } from "../state.ts"
+import { protocolOf, type TransactionSetup } from "../transactions.ts"
 import { contentsOf, isSame, newestLog } from "./names.ts"
-import { hasSpent, rulesAtFault } from "./rules-at-fault.ts"
+import { explainByRules, hasSpent } from "./rules-at-fault.ts"
 
 /** A write of a transaction in a partition, with the marker that has ended it. */
-interface Found extends Placed {
+interface WriteWithMarker extends LoggedWrite {
   readonly partition: PartitionName
-  readonly marker: Marker | undefined
+  readonly marker: TxnMarker | undefined
   /** Whether an equal marker stands earlier in that log. */
   readonly isRepeated: boolean
 }
 
 /** What the last state of a trace shows of its cause. */
 interface Evidence {
-  readonly transactions: Transactions
-  readonly state: Transactional
-  readonly writes: readonly Found[]
+  readonly transactions: TransactionSetup
+  readonly state: TransactionalState
+  readonly writes: readonly WriteWithMarker[]
   /** The states in the coordinator's log, the oldest first. */
-  readonly states: readonly TransactionState[]
+  readonly states: readonly TransactionMetadata[]
 }
 
 /** Why a property of transactions is violated: the first cause that the state shows. */
-export function reasonsOf(
-  transactions: Transactions,
-  state: Transactional,
+export function explainViolation(
+  transactions: TransactionSetup,
+  state: TransactionalState,
   where: Where,
   property: string,
 ): readonly string[] {
   const log = newestLog(transactions, state, transactionLog)
   const states = contentsOf(log).flatMap((record) => (record.kind === "state" && record.state) || [])
-  const writes = transactions.partitions.flatMap((partition) => writesOf(transactions, state, partition))
+  const writes = transactions.partitions.flatMap((partition) => listWritesWithMarkers(transactions, state, partition))
   const evidence = { transactions, state, writes, states }
-  const causes = log ? [fencedRequest, sharedEpoch, lostDecision, lateEnd, skipped, unlisted] : []
+  const causes = log
+    ? [
+        explainFencedRequest,
+        explainSharedEpoch,
+        explainLostDecision,
+        explainLateEnd,
+        explainSkippedMarker,
+        explainUnlistedPartition,
+      ]
+    : []
   const found = causes.map((cause) => cause(evidence)).find((sentences) => sentences.length > 0)
   return (
-    found ?? [...rulesAtFault(transactions, state, where, property), ...groupReasons(transactions, state, property)]
+    found ?? [
+      ...explainByRules(transactions, state, where, property),
+      ...explainGroupViolation(transactions, state, property),
+    ]
   )
 }
 
-function writesOf(transactions: Transactions, state: Transactional, partition: PartitionName): readonly Found[] {
+function listWritesWithMarkers(
+  transactions: TransactionSetup,
+  state: TransactionalState,
+  partition: PartitionName,
+): readonly WriteWithMarker[] {
   const entries = newestLog(transactions, state, partition)?.entries ?? []
-  return writesIn(entries).map((placed) => {
+  return listWrites(entries).map((placed) => {
     const earlier = entries.slice(0, placed.offset).map((entry) => entry?.content)
-    const marker = entries[placed.closed?.offset ?? -1]?.content as Marker | undefined
+    const marker = entries[placed.closed?.offset ?? -1]?.content as TxnMarker | undefined
     const isRepeated = earlier.some(
       (one) =>
         one?.kind === "marker" &&
@@ -63,7 +79,7 @@ function writesOf(transactions: Transactions, state: Transactional, partition: P
 }
 
 /** A marker has ended a transaction, and the coordinator's log has no decision for it. */
-function lostDecision({ transactions, state, writes, states }: Evidence): readonly string[] {
+function explainLostDecision({ transactions, state, writes, states }: Evidence): readonly string[] {
   const present = newestLog(transactions, state, transactionLog)?.leaderEpoch ?? 0
   const found = writes.findLast(({ marker, isRepeated, partition }) => {
     if (!marker || isRepeated || marker.coordinatorEpoch >= present) return false
@@ -106,7 +122,7 @@ function lostDecision({ transactions, state, writes, states }: Evidence): readon
 }
 
 /** The end of one transaction has hit the next. */
-function lateEnd({ transactions, state, writes }: Evidence): readonly string[] {
+function explainLateEnd({ transactions, state, writes }: Evidence): readonly string[] {
   const found = writes.find(({ marker, written, isRepeated }) => {
     if (!marker || !isSame(marker, written) || marker.result === state.history.begun[written.transaction]?.called)
       return false
@@ -129,7 +145,7 @@ function lateEnd({ transactions, state, writes }: Evidence): readonly string[] {
 }
 
 /** The coordinator has completed more transactions with a partition than that has markers. */
-function skipped({ transactions, state, writes, states }: Evidence): readonly string[] {
+function explainSkippedMarker({ transactions, state, writes, states }: Evidence): readonly string[] {
   const found = writes.find(({ closed, partition }) => {
     const decided = states.filter((one) => preparedResult(one) !== null && one.partitions.includes(partition))
     const markers = contentsOf(newestLog(transactions, state, partition)).filter(({ kind }) => kind === "marker")
@@ -143,8 +159,8 @@ function skipped({ transactions, state, writes, states }: Evidence): readonly st
 }
 
 /** A transaction is open in a partition, and the coordinator will send no marker there. */
-function unlisted({ transactions, state, writes, states }: Evidence): readonly string[] {
-  const stored = [...storedStates(newestLog(transactions, state, transactionLog)?.entries ?? []).values()]
+function explainUnlistedPartition({ transactions, state, writes, states }: Evidence): readonly string[] {
+  const stored = [...readStoredStates(newestLog(transactions, state, transactionLog)?.entries ?? []).values()]
   const found = writes.find(
     ({ closed, partition, written }) =>
       !closed &&
@@ -181,7 +197,7 @@ function unlisted({ transactions, state, writes, states }: Evidence): readonly s
   )
 }
 
-function sharedEpoch({ transactions, state }: Evidence): readonly string[] {
+function explainSharedEpoch({ transactions, state }: Evidence): readonly string[] {
   const given = Object.entries(state.history.identities).flatMap(([producer, all]) =>
     all.map((identity, at) => ({ producer: Number(producer), identity, isFirst: at === 0 })),
   )
@@ -202,7 +218,7 @@ function sharedEpoch({ transactions, state }: Evidence): readonly string[] {
 }
 
 /** A producer that has a successor has asked for its next epoch. */
-function fencedRequest({ transactions, state }: Evidence): readonly string[] {
+function explainFencedRequest({ transactions, state }: Evidence): readonly string[] {
   const found = state.history.fencedWrites.find(({ request }) => request === "InitProducerId")
   if (!found) return []
   const records = newestLog(transactions, state, transactionLog)?.entries ?? []

@@ -1,16 +1,19 @@
 import type { Where } from "../../../engine/index.ts"
 import { selectWhere } from "../../story-parts.ts"
-import type { Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TransactionalState } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 
 /** Whether a run has used one of these budgets. */
-export const hasSpent = ({ budgets }: Transactions, state: Transactional, ...names: readonly string[]): boolean =>
-  names.some((name) => state.budgets[name] !== budgets[name])
+export const hasSpent = (
+  { budgets }: TransactionSetup,
+  state: TransactionalState,
+  ...names: readonly string[]
+): boolean => names.some((name) => state.budgets[name] !== budgets[name])
 
 /** The rules of this run that explain a violated property, where the logs do not show its cause. */
-export function rulesAtFault(
-  transactions: Transactions,
-  state: Transactional,
+export function explainByRules(
+  transactions: TransactionSetup,
+  state: TransactionalState,
   where: Where,
   property: string,
 ): readonly string[] {
@@ -22,7 +25,7 @@ export function rulesAtFault(
   const isStuck = property === "transactions-end"
   const isRead = ["one-outcome", "only-committed-is-visible", "stable-reads"].includes(property)
   const isLost = property === "commits-survive" || property === "one-outcome"
-  const hasOldAnswer = rules.oldMarkerAnswer !== "ignored" && spent("lateMarkers")
+  const hasOldResponse = rules.oldMarkerAnswer !== "ignored" && spent("lateMarkers")
   return selectWhere(
     [
       isRead && rules.isolationLevel === "read_uncommitted",
@@ -54,7 +57,7 @@ export function rulesAtFault(
     ],
     [
       known?.hasGivenUp,
-      hasOldAnswer
+      hasOldResponse
         ? "The response to a marker of an earlier coordinator epoch makes the coordinator stop waiting for its own markers. So it never completes the transaction."
         : "A leader has rejected a marker. The coordinator treats that as a sign of a newer producer or coordinator, and never completes the transaction.",
     ],

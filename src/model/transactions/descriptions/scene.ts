@@ -1,26 +1,31 @@
 import type { Step } from "../../../engine/index.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { Content } from "../entries.ts"
-import type { Call, CallName, Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TxnLogContent } from "../entries.ts"
+import type { CallName, TransactionalState, TxnCall } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 import { contentsOf } from "./names.ts"
 
 /** One step, as the parts of the timeline see it. */
-export interface Scene {
-  readonly transactions: Transactions
-  readonly before: Transactional
-  readonly after: Transactional
+export interface TxnStepContext {
+  readonly transactions: TransactionSetup
+  readonly before: TransactionalState
+  readonly after: TransactionalState
   readonly action: string
   readonly choice: Readonly<Record<string, unknown>>
   /** The call that the choice names, as it was before the step, and its name. */
-  readonly call: Call | null
+  readonly call: TxnCall | null
   readonly name: CallName
   /** The broker that acts. */
   readonly broker: BrokerId
 }
 
-export function sceneOf(transactions: Transactions, before: Transactional, after: Transactional, step: Step): Scene {
-  const choice = (step.choice ?? {}) as Scene["choice"]
+export function createStepContext(
+  transactions: TransactionSetup,
+  before: TransactionalState,
+  after: TransactionalState,
+  step: Step,
+): TxnStepContext {
+  const choice = (step.choice ?? {}) as TxnStepContext["choice"]
   const name = String(choice.call)
   const call = before.calls[name] ?? null
   const broker = Number(choice.broker ?? call?.atLeader?.broker ?? 0)
@@ -28,15 +33,15 @@ export function sceneOf(transactions: Transactions, before: Transactional, after
 }
 
 /** The entry that the broker has appended to a partition in this step. */
-export function appendedTo(
-  { transactions, before, after, broker }: Scene,
+export function findAppended(
+  { transactions, before, after, broker }: TxnStepContext,
   partition: PartitionName,
-): Content | undefined {
+): TxnLogContent | undefined {
   const [old, now] = [before, after].map((state) => transactions.logs.leader(state, broker, partition))
   return old && old.leaderEpoch === now?.leaderEpoch ? contentsOf(now, old.entries.length)[0] : undefined
 }
 
 /** Whether a producer has got an error in this step. */
-export const getsError = ({ before, after }: Scene, producer: number): boolean =>
+export const getsError = ({ before, after }: TxnStepContext, producer: number): boolean =>
   before.history.producerErrors[producer] !== after.history.producerErrors[producer] ||
   (before.producers[producer]?.status !== "failed" && after.producers[producer]?.status === "failed")

@@ -2,15 +2,15 @@ import type { Summary } from "../../../engine/index.ts"
 import { selectWhere } from "../../story-parts.ts"
 import { producerEpochMax } from "../config.ts"
 import { transactionLog } from "../entries.ts"
-import { groupSummary } from "../group/descriptions.ts"
+import { summariseGroup } from "../group/descriptions.ts"
 import type { LeaderLog } from "../logs.ts"
-import type { Producer, View } from "../state.ts"
-import { protocolOf, type Transactions } from "../transactions.ts"
-import { contentsOf, entryText, newestLog, partitionLane, shortIdentity } from "./names.ts"
+import type { TransactionalView, TxnProducer } from "../state.ts"
+import { protocolOf, type TransactionSetup } from "../transactions.ts"
+import { contentsOf, formatEntry, formatShortIdentity, newestLog, partitionLane } from "./names.ts"
 
-const hasFewEpochs = ({ rules }: Transactions): boolean => rules.maxEpoch < producerEpochMax
+const hasFewEpochs = ({ rules }: TransactionSetup): boolean => rules.maxEpoch < producerEpochMax
 
-export const legendOf = (transactions: Transactions): string =>
+export const createLegend = (transactions: TransactionSetup): string =>
   selectWhere(
     [true, "t1: a record of transaction 1. C, A: commit and abort markers. e1: producer epoch 1."],
     [transactions.budgets.idExpiries || hasFewEpochs(transactions), "p3: the new producer id 3."],
@@ -19,49 +19,52 @@ export const legendOf = (transactions: Transactions): string =>
   ).join(" ")
 
 /** The columns of transactions: the coordinator's log, the log of each partition, and the producers. */
-export function summaryOf(transactions: Transactions, state: View): Summary {
-  const coordinator = ["coordinator", coordinatorText(transactions, newestLog(transactions, state, transactionLog))]
+export function summariseTransactions(transactions: TransactionSetup, state: TransactionalView): Summary {
+  const coordinator = ["coordinator", formatCoordinator(transactions, newestLog(transactions, state, transactionLog))]
   const others = [
-    ...transactions.partitions.map((one) => [partitionLane(one), logText(newestLog(transactions, state, one))]),
-    ...Object.entries(state.producers).map(([number, own]) => [`producer ${number}`, producerText(transactions, own)]),
-    ...groupSummary(transactions, state),
+    ...transactions.partitions.map((one) => [partitionLane(one), formatLog(newestLog(transactions, state, one))]),
+    ...Object.entries(state.producers).map(([number, own]) => [
+      `producer ${number}`,
+      formatProducer(transactions, own),
+    ]),
+    ...summariseGroup(transactions, state),
   ]
   return Object.fromEntries([
     // Several ids make a wide column, and the last columns are left out first.
     ...(transactions.ids.length === 1 ? [coordinator, ...others] : [...others, coordinator]),
-    ["protocol", protocolText(transactions)],
+    ["protocol", formatProtocol(transactions)],
     ["largest epoch", hasFewEpochs(transactions) ? String(transactions.rules.maxEpoch) : ""],
   ])
 }
 
-function protocolText(transactions: Transactions): string {
+function formatProtocol(transactions: TransactionSetup): string {
   const used = transactions.producers.map((producer) => protocolOf(transactions, producer))
   return new Set(used).size === 1 ? (used[0] ?? "") : used.map((one, at) => `${one} (producer ${at + 1})`).join(", ")
 }
 
-function coordinatorText(transactions: Transactions, log: LeaderLog | undefined): string {
+function formatCoordinator(transactions: TransactionSetup, log: LeaderLog | undefined): string {
   if (log === undefined) return "none"
   const texts = transactions.ids.map((id) => {
     const offset = log.entries.findLastIndex((entry) => entry?.content?.kind === "state" && entry.content.id === id)
     const last = log.entries[offset]?.content
     if (last?.kind !== "state") return "-"
-    const text = `${entryText(last)}${last.state ? ` ${shortIdentity(transactions, last.state)}` : ""}`
+    const text = `${formatEntry(last)}${last.state ? ` ${formatShortIdentity(transactions, last.state)}` : ""}`
     return offset < log.highWatermark ? text : `(${text})`
   })
   return texts.join(", ")
 }
 
-function logText(log: LeaderLog | undefined): string {
+function formatLog(log: LeaderLog | undefined): string {
   if (log === undefined) return "no leader"
-  const all = contentsOf(log).map(entryText)
-  const above = contentsOf(log, log.highWatermark).map(entryText)
+  const all = contentsOf(log).map(formatEntry)
+  const above = contentsOf(log, log.highWatermark).map(formatEntry)
   return [...all.slice(0, all.length - above.length), ...(above.length > 0 ? [`(${above.join(" ")})`] : [])].join(" ")
 }
 
-function producerText(transactions: Transactions, { status, identity, transaction }: Producer): string {
+function formatProducer(transactions: TransactionSetup, { status, identity, transaction }: TxnProducer): string {
   if (identity === null) {
     if (status === "absent") return ""
     return status === "initialising" ? "starts" : status
   }
-  return `${shortIdentity(transactions, identity)}${transaction ? ` in t${transaction.number}` : ""}`
+  return `${formatShortIdentity(transactions, identity)}${transaction ? ` in t${transaction.number}` : ""}`
 }

@@ -1,16 +1,16 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import type { BrokerId } from "../../broker/ids.ts"
-import { type MemberOffset, offsetsLog, type Result } from "../entries.ts"
-import type { Answer, ProducerNumber, Request, TransactionError } from "../requests.ts"
-import type { Call, Transactional, View } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
-import { memberError } from "./offsets-log.ts"
+import { type MemberOffset, offsetsLog, type TxnResult } from "../entries.ts"
+import type { ProducerNumber, TransactionError, TxnRequest, TxnResponse } from "../requests.ts"
+import type { TransactionalState, TransactionalView, TxnCall } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
+import { validateMember } from "./offsets-log.ts"
 
 /* How offset commits are checked and acknowledged, inside and outside transactions. */
 
 /** The offset that a request commits. TxnOffsetCommit takes the way of a record, so it is a `Produce`. */
-export function offsetIn(request: Request): MemberOffset | null {
+export function offsetIn(request: TxnRequest): MemberOffset | null {
   if (request.kind === "OffsetCommit") return request.committed
   return request.kind === "Produce" && request.written.kind === "offset" ? request.written : null
 }
@@ -20,27 +20,27 @@ export const isMemberError = (error: TransactionError | null): boolean =>
   error === "UNKNOWN_MEMBER_ID" || error === "ILLEGAL_GENERATION"
 
 /** The group coordinator's refusal of an offset that it would otherwise append. */
-export function refusalOfGroup(
-  { logs, rules, checkOffsets }: Transactions,
-  state: View,
+export function validateGroupOffset(
+  { logs, rules, checkOffsets }: TransactionSetup,
+  state: TransactionalView,
   broker: BrokerId,
-  request: Request,
+  request: TxnRequest,
 ): { readonly error: TransactionError } | null {
   const committed = offsetIn(request)
   if (committed === null) return null
   const error = checkOffsets
     ? checkOffsets(broker, committed, state)
-    : memberError(current(logs.leader(state, broker, offsetsLog)?.entries ?? []), committed)
+    : validateMember(current(logs.leader(state, broker, offsetsLog)?.entries ?? []), committed)
   if (error === null) return null
   return request.kind === "Produce" && rules.txnOffsetCommit === "anonymous" ? null : { error }
 }
 
 /** A member receives the response to a commit, inside a transaction or not. If the group has gone on, it has lost its partition. */
-export function receiveOffsetAnswer(
-  transactions: Transactions,
-  draft: Draft<Transactional>,
-  { request, atLeader }: Call,
-  { error }: Answer,
+export function receiveOffsetResponse(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  { request, atLeader }: TxnCall,
+  { error }: TxnResponse,
 ): void {
   const committed = offsetIn(request)
   if (committed === null) return
@@ -56,10 +56,10 @@ export function receiveOffsetAnswer(
 
 /** The transaction for an input has ended. An abort does not move the consumer back, so the application must do that. */
 export function endProcessing(
-  { rules, onEnd }: Transactions,
-  draft: Draft<Transactional>,
+  { rules, onEnd }: TransactionSetup,
+  draft: Draft<TransactionalState>,
   member: ProducerNumber,
-  result: Result,
+  result: TxnResult,
 ): void {
   onEnd?.(draft, member, result)
   const own = draft.members[member]
@@ -70,8 +70,8 @@ export function endProcessing(
 
 /** With the fix of `stale-offset`, a member remembers the newest coordinator that it has heard from. */
 export function noteCoordinator(
-  { rules }: Transactions,
-  draft: Draft<Transactional>,
+  { rules }: TransactionSetup,
+  draft: Draft<TransactionalState>,
   member: ProducerNumber,
   leaderEpoch: number,
 ): void {
@@ -81,7 +81,11 @@ export function noteCoordinator(
 }
 
 /** Whether a commit continues waiting although its coordinator's leadership has ended (KAFKA-20634). A crash always ends it. */
-export const outlivesLeadership = ({ logs, rules }: Transactions, state: View, { request, atLeader }: Call): boolean =>
+export const outlivesLeadership = (
+  { logs, rules }: TransactionSetup,
+  state: TransactionalView,
+  { request, atLeader }: TxnCall,
+): boolean =>
   offsetIn(request) !== null &&
   atLeader?.stage === "appended" &&
   rules.waitingCommits === "answeredAsFollower" &&

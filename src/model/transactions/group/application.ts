@@ -1,35 +1,35 @@
 import type { Draft } from "immer"
 import { type Action, action } from "../../../engine/model.ts"
 import { send } from "../calls.ts"
-import { type MemberOffset, offsetsLog, type Result } from "../entries.ts"
+import { type MemberOffset, offsetsLog, type TxnResult } from "../entries.ts"
 import { begin } from "../producer/next-request.ts"
 import type { ProducerNumber } from "../requests.ts"
-import type { Transactional, View, Write } from "../state.ts"
-import { idOf, producerCall, type Transactions } from "../transactions.ts"
+import type { TransactionalState, TransactionalView, TxnWrite } from "../state.ts"
+import { idOf, producerCall, type TransactionSetup } from "../transactions.ts"
 import { isIdle, isSubscribed, polls } from "./membership.ts"
 
-interface One {
+interface Choice {
   readonly member: ProducerNumber
 }
 
 /** The application reads one input with each poll, processes it, and commits the offset after it. */
-export function applicationActions(transactions: Transactions): readonly Action<Transactional>[] {
+export function applicationActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { rules } = transactions
   const choices = transactions.members.map((member) => ({ member }))
   const isTransactional = rules.application === "exactly-once"
   // Only an automatic commit does not block the application.
   const isFree = rules.application === "auto-commit" ? polls : isIdle
-  const hasInput = (state: View, { member }: One): boolean =>
+  const hasInput = (state: TransactionalView, { member }: Choice): boolean =>
     (state.members[member]?.position ?? rules.inputs) < rules.inputs && isFree(state, member)
   return [
-    action<Transactional, One>("PollInput", {
+    action<TransactionalState, Choice>("PollInput", {
       kind: "protocol",
       cites: ["offsets.application", "offsets.in-transaction"],
       choices,
       guard: hasInput,
       effect: (draft, { member }) => poll(transactions, draft, member, "commit"),
     }),
-    action<Transactional, One>("PollInputAndAbort", {
+    action<TransactionalState, Choice>("PollInputAndAbort", {
       kind: "fault",
       spends: "applicationAborts",
       cites: ["offsets.application", "offsets.rewind"],
@@ -37,7 +37,7 @@ export function applicationActions(transactions: Transactions): readonly Action<
       guard: hasInput,
       effect: (draft, { member }) => poll(transactions, draft, member, "abort"),
     }),
-    action<Transactional, One>("ProcessInput", {
+    action<TransactionalState, Choice>("ProcessInput", {
       kind: "protocol",
       cites: ["offsets.application"],
       choices: isTransactional ? [] : choices,
@@ -52,7 +52,7 @@ export function applicationActions(transactions: Transactions): readonly Action<
         if (rules.application === "commits-offsets") commit(transactions, draft, member)
       },
     }),
-    action<Transactional, One>("AutoCommit", {
+    action<TransactionalState, Choice>("AutoCommit", {
       kind: "protocol",
       cites: ["offsets.auto-commit"],
       choices: rules.application === "auto-commit" ? choices : [],
@@ -65,27 +65,32 @@ export function applicationActions(transactions: Transactions): readonly Action<
   ]
 }
 
-function positionOf(state: View, member: ProducerNumber): MemberOffset {
+function positionOf(state: TransactionalView, member: ProducerNumber): MemberOffset {
   const { position, generation = 0 } = state.members[member] ?? {}
   return { kind: "offset", offset: position ?? 0, member, generation }
 }
 
 /** With transactions, the application writes an output and sends its position (sendOffsetsToTransaction), and then calls `result`. */
-function poll(transactions: Transactions, draft: Draft<Transactional>, member: ProducerNumber, result: Result): void {
+function poll(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  member: ProducerNumber,
+  result: TxnResult,
+): void {
   const { rules, dataPartitions } = transactions
   const own = draft.members[member]
   if (!own || own.position === null) return
   const input = own.position
   Object.assign(own, { input, position: input + 1, hasMoved: rules.application === "auto-commit" })
   if (rules.application !== "exactly-once") return
-  const writes: readonly Write[] = [
+  const writes: readonly TxnWrite[] = [
     { partition: dataPartitions[0] ?? "", payload: { kind: "record", value: 1, input } },
     { partition: offsetsLog, payload: { ...positionOf(draft, member), value: 2 } },
   ]
   begin(transactions, draft, member, writes, result)
 }
 
-function commit(transactions: Transactions, draft: Draft<Transactional>, member: ProducerNumber): void {
+function commit(transactions: TransactionSetup, draft: Draft<TransactionalState>, member: ProducerNumber): void {
   Object.assign(draft.members[member] ?? {}, { hasMoved: false })
   send(draft, producerCall(member), {
     kind: "OffsetCommit",

@@ -1,20 +1,20 @@
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
-import { answer, awaitCommit } from "../answers.ts"
-import { type Arrival, arrivals, callOf, isOnItsWay } from "../calls.ts"
+import { awaitCommit, respond } from "../answers.ts"
+import { type CallArrival, callOf, isInFlight, listArrivals } from "../calls.ts"
 import { offsetsLog } from "../entries.ts"
-import type { CallName, Transactional } from "../state.ts"
-import { producerCall, type Transactions } from "../transactions.ts"
-import { refusalOfGroup } from "./answers.ts"
-import { type Contact, contacts, isIdle } from "./membership.ts"
+import type { CallName, TransactionalState } from "../state.ts"
+import { producerCall, type TransactionSetup } from "../transactions.ts"
+import { validateGroupOffset } from "./answers.ts"
+import { contacts, isIdle, type MemberAndCoordinator } from "./membership.ts"
 import { committedOffset, hasPendingOffset } from "./offsets-log.ts"
 
 /** What the group coordinator does outside transactions. Like any leader, it responds to a write once that is committed. */
-export function groupCoordinatorActions(transactions: Transactions): readonly Action<Transactional>[] {
+export function groupCoordinatorActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { logs, rules, calls } = transactions
   return [
     // The response waits until all that the coordinator has written is committed. It names no member, and writes nothing.
-    action<Transactional, Contact>("FetchOffset", {
+    action<TransactionalState, MemberAndCoordinator>("FetchOffset", {
       kind: "protocol",
       cites: ["offsets.coordinator", "offsets.stable-fetch", "offsets.any-coordinator", "offsets.start"],
       choices: contacts(transactions),
@@ -32,20 +32,20 @@ export function groupCoordinatorActions(transactions: Transactions): readonly Ac
         Object.assign(draft.members[member] ?? {}, { position })
       },
     }),
-    action<Transactional, Arrival>("HandleOffsetCommit", {
+    action<TransactionalState, CallArrival>("HandleOffsetCommit", {
       kind: "protocol",
       cites: ["offsets.coordinator", "offsets.commit"],
-      choices: arrivals(transactions, [...calls.producers, ...calls.late]),
+      choices: listArrivals(transactions, [...calls.producers, ...calls.late]),
       guard: (state, { call, broker }) =>
-        isOnItsWay(callOf(state, call, "OffsetCommit")) &&
+        isInFlight(callOf(state, call, "OffsetCommit")) &&
         logs.leader(state, broker, offsetsLog) !== null &&
         logs.takesWrites(state, broker, offsetsLog),
       effect(draft, { call, broker }) {
         const request = current(callOf(draft, call, "OffsetCommit")?.request)
         if (request === undefined) return
-        const refusal = refusalOfGroup(transactions, draft, broker, request)
+        const refusal = validateGroupOffset(transactions, draft, broker, request)
         if (refusal !== null) {
-          answer(transactions, draft, call, refusal)
+          respond(transactions, draft, call, refusal)
           return
         }
         const offset = logs.append(draft, broker, offsetsLog, [request.committed])
@@ -53,13 +53,13 @@ export function groupCoordinatorActions(transactions: Transactions): readonly Ac
       },
     }),
     // The record stays in the log and in memory. The consumer has no time left to try again.
-    action<Transactional, { readonly call: CallName }>("TimeOutOffsetCommit", {
+    action<TransactionalState, { readonly call: CallName }>("TimeOutOffsetCommit", {
       kind: "fault",
       spends: "stateWriteTimeouts",
       cites: ["offsets.coordinator"],
       choices: transactions.members.map((member) => ({ call: producerCall(member) })),
       guard: (state, { call }) => callOf(state, call, "OffsetCommit")?.atLeader?.stage === "appended",
-      effect: (draft, { call }) => answer(transactions, draft, call, { error: "COORDINATOR_NOT_AVAILABLE" }),
+      effect: (draft, { call }) => respond(transactions, draft, call, { error: "COORDINATOR_NOT_AVAILABLE" }),
     }),
   ]
 }

@@ -1,17 +1,17 @@
 import type { Happening } from "../../../engine/index.ts"
 import { type ActionDescriptions, selectWhere } from "../../story-parts.ts"
-import { entryName, leaderName } from "../descriptions/names.ts"
-import { appendedTo, type Scene } from "../descriptions/scene.ts"
+import { describeEntry, leaderName } from "../descriptions/names.ts"
+import { findAppended, type TxnStepContext } from "../descriptions/scene.ts"
 import { offsetsLog } from "../entries.ts"
-import type { Transactional, View } from "../state.ts"
-import { isLateCall, type Transactions } from "../transactions.ts"
+import type { TransactionalState, TransactionalView } from "../state.ts"
+import { isLateCall, type TransactionSetup } from "../transactions.ts"
 import { isSubscribed } from "./membership.ts"
 import { committedOffset } from "./offsets-log.ts"
 
 const consumer = "consumer {member}"
 
-/** Descriptions of the actions of the group. `groupNews` tells what the minor ones have changed. */
-export const groupDeeds: ActionDescriptions = {
+/** Descriptions of the actions of the group. `describeGroupChanges` tells what the minor ones have changed. */
+export const groupActionDescriptions: ActionDescriptions = {
   MoveInputPartition: ["{group}", "assigns the input partition to consumer {member}"],
   ReplaceOwner: ["{group}", "finds that the owner has left, and assigns the input partition to consumer {member}"],
   LearnAssignment: [consumer, "learns of the rebalance", "minor"],
@@ -27,7 +27,7 @@ export const groupDeeds: ActionDescriptions = {
 }
 
 /** Sentences for the places where properties of the group are violated. */
-export const groupPlaces: Readonly<Record<string, string>> = {
+export const groupViolationTemplates: Readonly<Record<string, string>> = {
   "removed-members-commit-nothing":
     "The group is in generation {present}, but its coordinator has appended offset {offset} of consumer {member} from generation {generation}.",
   "acknowledged-offsets-survive":
@@ -40,7 +40,10 @@ export const groupPlaces: Readonly<Record<string, string>> = {
 }
 
 /** A column for each consumer that has the input partition, or treats itself as its owner. */
-export const groupSummary = ({ members }: Transactions, state: View): readonly (readonly [string, string])[] =>
+export const summariseGroup = (
+  { members }: TransactionSetup,
+  state: TransactionalView,
+): readonly (readonly [string, string])[] =>
   members.map((member) => {
     const { isOwner, generation, position } = state.members[member] ?? {}
     const text = `g${generation}${position === null ? "" : ` at ${position}`}`
@@ -48,24 +51,30 @@ export const groupSummary = ({ members }: Transactions, state: View): readonly (
   })
 
 /** What the group coordinator and the consumers have done and learned in a step. */
-export const groupNews = (scene: Scene): readonly Happening[] => [
-  ...coordinatorNews(scene).map((does) => ({ who: leaderName(scene.broker, offsetsLog), does })),
-  ...scene.transactions.members.flatMap((member) =>
-    [...(scene.choice.member === member ? ownDeeds(scene, member) : []), ...answers(scene, member)].map((does) => ({
+export const describeGroupChanges = (context: TxnStepContext): readonly Happening[] => [
+  ...describeCoordinatorChanges(context).map((does) => ({ who: leaderName(context.broker, offsetsLog), does })),
+  ...context.transactions.members.flatMap((member) =>
+    [
+      ...(context.choice.member === member ? describeMemberAction(context, member) : []),
+      ...describeResponses(context, member),
+    ].map((does) => ({
       who: `consumer ${member}`,
       does,
     })),
   ),
 ]
 
-function coordinatorNews(scene: Scene): readonly string[] {
-  const request = scene.call?.request
-  if (scene.action !== "HandleOffsetCommit" || request?.kind !== "OffsetCommit") return []
-  const what = `${isLateCall(scene.name) ? "the late " : ""}${entryName(request.committed)} of consumer ${request.producer}`
-  return [`${appendedTo(scene, offsetsLog) ? "appends" : "rejects"} ${what}`]
+function describeCoordinatorChanges(context: TxnStepContext): readonly string[] {
+  const request = context.call?.request
+  if (context.action !== "HandleOffsetCommit" || request?.kind !== "OffsetCommit") return []
+  const what = `${isLateCall(context.name) ? "the late " : ""}${describeEntry(request.committed)} of consumer ${request.producer}`
+  return [`${findAppended(context, offsetsLog) ? "appends" : "rejects"} ${what}`]
 }
 
-function ownDeeds({ transactions, before, after, action, broker }: Scene, member: number): readonly string[] {
+function describeMemberAction(
+  { transactions, before, after, action, broker }: TxnStepContext,
+  member: number,
+): readonly string[] {
   const old = before.members[member]
   const now = after.members[member]
   const stored = committedOffset(transactions.logs.leader(before, broker, offsetsLog)?.entries ?? [])
@@ -88,22 +97,26 @@ function ownDeeds({ transactions, before, after, action, broker }: Scene, member
   )
 }
 
-function answers({ before, after, action, call, name }: Scene, member: number): readonly string[] {
+function describeResponses({ before, after, action, call, name }: TxnStepContext, member: number): readonly string[] {
   const old = before.members[member]
   const now = after.members[member]
   const request = call?.request
-  const isAnswered =
+  const hasResponse =
     request?.kind === "OffsetCommit" && request.producer === member && !isLateCall(name) && !after.calls[name]
   const hasSucceeded = action === "AcknowledgeAppend" || action === "AnswerAsFollower"
   return selectWhere(
-    [isAnswered, `learns that its commit has ${hasSucceeded ? "succeeded" : "failed"}`],
+    [hasResponse, `learns that its commit has ${hasSucceeded ? "succeeded" : "failed"}`],
     [old?.isOwner && !now?.isOwner, "learns that it has lost the input partition"],
     [now?.isOwner && old?.input !== null && old?.position !== null && now.position === null, "rewinds"],
   )
 }
 
 /** Why a property of the group is violated, if the transactions themselves are not the cause. */
-export function groupReasons({ rules, logs }: Transactions, state: Transactional, property: string): readonly string[] {
+export function explainGroupViolation(
+  { rules, logs }: TransactionSetup,
+  state: TransactionalState,
+  property: string,
+): readonly string[] {
   const isRepeated = property === "processed-once"
   const isSkipped = property === "groups-skip-nothing" || property === "every-input-is-processed"
   const coordinators = logs.brokers.filter((broker) => logs.leader(state, broker, offsetsLog) !== null)

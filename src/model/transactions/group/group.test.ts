@@ -111,9 +111,9 @@ describe("a commit outside transactions", () => {
   it.each([
     ["refused", false],
     ["answeredAsFollower", true],
-  ])("that a new coordinator lacks is %s", (waitingCommits, isAnswered) => {
+  ])("that a new coordinator lacks is %s", (waitingCommits, hasResponse) => {
     const run = waiting({ waitingCommits }).do("ChangeLeader", { partition: offsetsLog, lost: 1 })
-    expect(run.do("MoveInputPartition").do("CommitEntry").can("AnswerAsFollower")).toBe(isAnswered)
+    expect(run.do("MoveInputPartition").do("CommitEntry").can("AnswerAsFollower")).toBe(hasResponse)
   })
 
   it.each([

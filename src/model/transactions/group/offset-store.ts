@@ -1,8 +1,8 @@
 import type { PartitionName } from "../../broker/ids.ts"
-import type { Marker } from "../entries.ts"
+import type { TxnMarker } from "../entries.ts"
 
 /** No rule looks into a commit `C`. A search uses the bare offset, and a server adds the leader epoch and the metadata. */
-export type Commits<C> = Readonly<Record<PartitionName, C>>
+export type CommitsByPartition<C> = Readonly<Record<PartitionName, C>>
 
 interface PendingOffset<C> {
   readonly producerId: number
@@ -13,7 +13,7 @@ interface PendingOffset<C> {
 
 /** The offsets of one group (OffsetMetadataManager). */
 export interface OffsetStore<C> {
-  readonly offsets: Commits<C>
+  readonly offsets: CommitsByPartition<C>
   /** The offsets of open transactions, in log order. */
   readonly pending: readonly PendingOffset<C>[]
 }
@@ -21,7 +21,10 @@ export interface OffsetStore<C> {
 export const noOffsets: OffsetStore<never> = { offsets: {}, pending: [] }
 
 /** The last record in the log wins, whatever its offset. So it also wins over the pending ones before it. */
-export const withCommitted = <C>({ offsets, pending }: OffsetStore<C>, commits: Commits<C>): OffsetStore<C> => ({
+export const withCommitted = <C>(
+  { offsets, pending }: OffsetStore<C>,
+  commits: CommitsByPartition<C>,
+): OffsetStore<C> => ({
   offsets: { ...offsets, ...commits },
   pending: pending.map((one) => (one.partition in commits ? { ...one, commit: null } : one)),
 })
@@ -30,7 +33,7 @@ export const withCommitted = <C>({ offsets, pending }: OffsetStore<C>, commits: 
 export function withPending<C>(
   { offsets, pending }: OffsetStore<C>,
   producerId: number,
-  commits: Commits<C>,
+  commits: CommitsByPartition<C>,
 ): OffsetStore<C> {
   const kept = pending.filter((one) => one.producerId !== producerId || !(one.partition in commits))
   const added = Object.keys(commits)
@@ -42,7 +45,7 @@ export function withPending<C>(
 /** A committed transaction's offsets take effect at the places of their records (replayEndTransactionMarker). */
 export function withMarker<C>(
   store: OffsetStore<C>,
-  { producerId, result }: Pick<Marker, "producerId" | "result">,
+  { producerId, result }: Pick<TxnMarker, "producerId" | "result">,
 ): OffsetStore<C> {
   const later: Record<PartitionName, C> = {}
   const pending: PendingOffset<C>[] = []

@@ -1,4 +1,4 @@
-import { type Assignment, type Entries, isWritten, type MemberOffset } from "../entries.ts"
+import { type InputAssignment, isWritten, type MemberOffset, type TxnLogEntries } from "../entries.ts"
 import type { TransactionError } from "../requests.ts"
 import { noOffsets, type OffsetStore, withCommitted, withMarker, withPending } from "./offset-store.ts"
 
@@ -8,13 +8,13 @@ import { noOffsets, type OffsetStore, withCommitted, withMarker, withPending } f
  */
 
 /** The group starts with the first member as the owner of the input partition. */
-const firstAssignment: Assignment = { kind: "assignment", generation: 1, owner: 1 }
+const firstAssignment: InputAssignment = { kind: "assignment", generation: 1, owner: 1 }
 
-export const assignmentIn = (entries: Entries): Assignment =>
+export const findAssignment = (entries: TxnLogEntries): InputAssignment =>
   entries.map((entry) => entry?.content).findLast((content) => content?.kind === "assignment") ?? firstAssignment
 
 /** The offset store of a group with one partition, `input`. */
-function storeIn(entries: Entries): OffsetStore<MemberOffset> {
+function replayOffsets(entries: TxnLogEntries): OffsetStore<MemberOffset> {
   let store: OffsetStore<MemberOffset> = noOffsets
   for (const entry of entries) {
     const input = entry?.content
@@ -26,14 +26,15 @@ function storeIn(entries: Entries): OffsetStore<MemberOffset> {
 }
 
 /** The group's committed offset, or null. */
-export const committedOffset = (entries: Entries): MemberOffset | null => storeIn(entries).offsets.input ?? null
+export const committedOffset = (entries: TxnLogEntries): MemberOffset | null =>
+  replayOffsets(entries).offsets.input ?? null
 
 /** Whether an open transaction has an offset. */
-export const hasPendingOffset = (entries: Entries): boolean => storeIn(entries).pending.length > 0
+export const hasPendingOffset = (entries: TxnLogEntries): boolean => replayOffsets(entries).pending.length > 0
 
 /** Only a member of the present generation can commit (ClassicGroup.validateOffsetCommit). */
-export function memberError(entries: Entries, { member, generation }: MemberOffset): TransactionError | null {
-  const present = assignmentIn(entries)
+export function validateMember(entries: TxnLogEntries, { member, generation }: MemberOffset): TransactionError | null {
+  const present = findAssignment(entries)
   if (member !== present.owner) return "UNKNOWN_MEMBER_ID"
   return generation === present.generation ? null : "ILLEGAL_GENERATION"
 }

@@ -1,7 +1,7 @@
 import type { MemberOffset } from "../entries.ts"
 
 /** The consumer of one instance of the application. It has the number of that instance's producer, and ends with it. */
-export interface Member {
+export interface InputConsumer {
   /** The last generation of the group that it knows. */
   readonly generation: number
   /** Whether it believes that it owns the input partition. */
@@ -25,7 +25,7 @@ interface CommitRecord {
 }
 
 /** Facts about the group that no process knows. */
-export interface GroupHistory {
+export interface InputGroupHistory {
   /** How often each input has been processed outside a transaction. */
   readonly processed: Readonly<Record<number, number>>
   /** Of the commits that were answered with success, the last one in the log. */
@@ -34,10 +34,10 @@ export interface GroupHistory {
   readonly failed: MemberOffset | null
 }
 
-export const noGroupHistory: GroupHistory = { processed: {}, acknowledged: null, failed: null }
+export const noGroupHistory: InputGroupHistory = { processed: {}, acknowledged: null, failed: null }
 
 /** A member that has no partition. */
-export const unassigned = (generation: number): Member => ({
+export const unassigned = (generation: number): InputConsumer => ({
   generation,
   isOwner: false,
   position: null,

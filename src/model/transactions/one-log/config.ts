@@ -6,7 +6,10 @@ import { transactionBudgets, transactionsSection } from "../config.ts"
 
 const budgets = z.strictObject({
   ...(Object.fromEntries(
-    Object.entries(transactionBudgets).map(([name, [standard, about]]) => [name, budgetSchema(standard, about)]),
+    Object.entries(transactionBudgets).map(([name, [defaultValue, about]]) => [
+      name,
+      budgetSchema(defaultValue, about),
+    ]),
   ) as Record<keyof typeof transactionBudgets, ReturnType<typeof budgetSchema>>),
   coordinatorChanges: budgetSchema(
     1,

@@ -1,26 +1,30 @@
 import type { Happening, Step, Story } from "../../../engine/index.ts"
 import { combineTimelines, joinWithAnd, selectWhere } from "../../story-parts.ts"
-import { transactionStory } from "../descriptions/index.ts"
-import { contentsOf, entryName, leaderName } from "../descriptions/names.ts"
+import { createTransactionTimeline } from "../descriptions/index.ts"
+import { contentsOf, describeEntry, leaderName } from "../descriptions/names.ts"
 import { transactionLog } from "../entries.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TransactionSetup } from "../transactions.ts"
 import type { OneLogCluster } from "./logs.ts"
 
 /** What a trace of the model `transactions` shows. */
-export const oneLogStory = (transactions: Transactions): Story<OneLogCluster> =>
-  combineTimelines<OneLogCluster>({ happenings: logNews }, transactionStory(transactions))
+export const createOneLogTimeline = (transactions: TransactionSetup): Story<OneLogCluster> =>
+  combineTimelines<OneLogCluster>({ happenings: describeLogChanges }, createTransactionTimeline(transactions))
 
 /** An entry is "replicated" here, because "committed" also says how a transaction ends. */
-function logNews(before: OneLogCluster, after: OneLogCluster, { action, choice }: Step): readonly Happening[] {
+function describeLogChanges(
+  before: OneLogCluster,
+  after: OneLogCluster,
+  { action, choice }: Step,
+): readonly Happening[] {
   const { partition = transactionLog } = choice as { readonly partition?: string }
   const old = before.logs[partition]
   const now = after.logs[partition]
   const who = partition === transactionLog ? "the coordinator" : leaderName(0, partition)
-  const above = contentsOf(old, old?.highWatermark).map(entryName)
+  const above = contentsOf(old, old?.highWatermark).map(describeEntry)
   if (action === "CommitStateRecord" || action === "CommitEntry")
     return [{ who, does: `has replicated ${above[0] ?? "an entry"}`, isMinor: true }]
   if (action !== "ChangeCoordinator" && action !== "ChangeLeader") return []
-  const lost = contentsOf(old, now?.entries.length).map(entryName)
+  const lost = contentsOf(old, now?.entries.length).map(describeEntry)
   const kept = above.slice(0, above.length - lost.length)
   const log = selectWhere(
     [kept.length > 0, `has replicated ${joinWithAnd(kept)}`],

@@ -2,18 +2,18 @@ import type { Draft } from "immer"
 import { type Action, action, type Visible } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
 import { upTo } from "../../up-to.ts"
-import { type LogEntry, transactionLog } from "../entries.ts"
-import type { LeaderLog, Logs } from "../logs.ts"
+import { type TxnLogEntry, transactionLog } from "../entries.ts"
+import type { LeaderLog, TransactionLogs } from "../logs.ts"
 import { forgetEndedLeaderships } from "../resignations.ts"
-import type { Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TransactionalState } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 
 /** Each partition is one log: that of its present leader, whichever broker that is. */
-export interface OneLogCluster extends Transactional {
+export interface OneLogCluster extends TransactionalState {
   readonly logs: Readonly<Record<PartitionName, LeaderLog>>
 }
 
-export const oneLog: Logs = {
+export const oneLog: TransactionLogs = {
   brokers: [0],
   leader: (state: Visible<OneLogCluster>, _broker, partition) => state.logs[partition] ?? null,
   isLatest: () => true,
@@ -29,18 +29,18 @@ export const oneLog: Logs = {
     }))
     if (!log) return 0
     const firstOffset = log.entries.length
-    log.entries.push(...(entries as Draft<LogEntry>[]))
+    log.entries.push(...(entries as Draft<TxnLogEntry>[]))
     return firstOffset
   },
 }
 
-interface One {
+interface Choice {
   readonly partition: PartitionName
 }
 
 /** The followers in sync replicate the next entry of a log. */
 const commit = (name: string, partitions: readonly PartitionName[]): Action<OneLogCluster> =>
-  action<OneLogCluster, One>(name, {
+  action<OneLogCluster, Choice>(name, {
     kind: "protocol",
     cites: ["transactions.one-log"],
     choices: partitions.map((partition) => ({ partition })),
@@ -58,13 +58,18 @@ const uncommitted = ({ logs }: Visible<OneLogCluster>, partition: PartitionName)
  * Before anything has happened, a new leader changes only the number of the epoch. Such changes are left out, so that random runs keep
  * theirs for the moments that matter.
  */
-const isInUse = ({ ids }: Transactions, state: Visible<OneLogCluster>, partition: PartitionName): boolean =>
+const isInUse = ({ ids }: TransactionSetup, state: Visible<OneLogCluster>, partition: PartitionName): boolean =>
   state.issued.transactions > 0 ||
   (state.logs[partition]?.entries.length ?? 0) > (partition === transactionLog ? ids.length : 0)
 
 /** A follower in sync becomes the leader. It lacks the last `lost` entries. The others that were not committed are still not. */
-const changeLeader = (transactions: Transactions, name: string, spends: string, partitions: readonly PartitionName[]) =>
-  action<OneLogCluster, One & { readonly lost: number }>(name, {
+const changeLeader = (
+  transactions: TransactionSetup,
+  name: string,
+  spends: string,
+  partitions: readonly PartitionName[],
+) =>
+  action<OneLogCluster, Choice & { readonly lost: number }>(name, {
     kind: "fault",
     spends,
     cites: ["transactions.one-log", "transactions.coordinator"],
@@ -83,7 +88,7 @@ const changeLeader = (transactions: Transactions, name: string, spends: string, 
     },
   })
 
-export const logActions = (transactions: Transactions): readonly Action<OneLogCluster>[] => [
+export const logActions = (transactions: TransactionSetup): readonly Action<OneLogCluster>[] => [
   commit("CommitStateRecord", [transactionLog]),
   commit("CommitEntry", transactions.partitions),
   changeLeader(transactions, "ChangeCoordinator", "coordinatorChanges", [transactionLog]),

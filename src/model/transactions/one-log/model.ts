@@ -7,15 +7,15 @@ import { upTo } from "../../up-to.ts"
 import { transactionLog } from "../entries.ts"
 import { noTransactionHistory } from "../history.ts"
 import {
-  beforeTransactions,
+  initialTransactionState,
   promptActions,
   transactionActions,
   transactionComponents,
   withFirstProducers,
 } from "../layer.ts"
-import { type Transactions, transactionsFrom } from "../transactions.ts"
+import { createTransactionSetup, type TransactionSetup } from "../transactions.ts"
 import type { OneLogConfig } from "./config.ts"
-import { oneLogStory } from "./descriptions.ts"
+import { createOneLogTimeline } from "./descriptions.ts"
 import { logActions, type OneLogCluster, oneLog } from "./logs.ts"
 
 /** What is handled at once, for each value of `prompt`. */
@@ -25,8 +25,8 @@ const promptInOneLog: Readonly<Record<OneLogConfig["prompt"][number], readonly s
   coordinator: ["CommitStateRecord"],
 }
 
-export const oneLogTransactions = ({ kafka, transactions, budgets }: OneLogConfig): Transactions =>
-  transactionsFrom(
+export const oneLogTransactions = ({ kafka, transactions, budgets }: OneLogConfig): TransactionSetup =>
+  createTransactionSetup(
     transactions,
     oneLog,
     upTo(kafka.partitions).map((number) => partitionName("orders", number - 1)),
@@ -39,7 +39,7 @@ export function oneLogCluster(config: OneLogConfig): Model<OneLogCluster> {
   const actions = inFixedOrder<OneLogCluster>([...transactionActions(transactions), ...logActions(transactions)], [])
   const empty = { leaderEpoch: 0, highWatermark: 0, entries: [] }
   const cold: OneLogCluster = {
-    ...beforeTransactions(transactions),
+    ...initialTransactionState(transactions),
     logs: Object.fromEntries([transactionLog, ...transactions.partitions].map((partition) => [partition, empty])),
     budgets: config.budgets,
     history: noTransactionHistory,
@@ -49,7 +49,7 @@ export function oneLogCluster(config: OneLogConfig): Model<OneLogCluster> {
     components: { ...transactionComponents, logs: "each", budgets: "each", history: "each" },
     initial: withFirstProducers(transactions, cold, actions),
     actions,
-    story: oneLogStory(transactions),
+    story: createOneLogTimeline(transactions),
     symmetry: { none: "producers start in their order, and a transaction's partitions are sorted by name" },
   }
   const groups = config.prompt.map((group) => ({ from: null, actions: promptInOneLog[group] }))

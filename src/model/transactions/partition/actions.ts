@@ -3,17 +3,17 @@ import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import { type ProducerState, producerState } from "../../broker/decisions/producer-state.ts"
 import type { BrokerId } from "../../broker/ids.ts"
-import { answer, awaitCommit } from "../answers.ts"
-import { type Arrival, arrivals, callOf, isOnItsWay, move } from "../calls.ts"
-import type { Marker, Written } from "../entries.ts"
-import { refusalOfGroup } from "../group/answers.ts"
+import { awaitCommit, respond } from "../answers.ts"
+import { type CallArrival, callOf, isInFlight, listArrivals, moveCall } from "../calls.ts"
+import type { TxnLogRecord, TxnMarker } from "../entries.ts"
+import { validateGroupOffset } from "../group/answers.ts"
 import { noteRefusalOfFenced } from "../history.ts"
-import { isCommitted, obstacleToWrite } from "../logs.ts"
-import { type Produce, success, type WriteTxnMarkers } from "../requests.ts"
-import type { CallName, Transactional, View } from "../state.ts"
-import { isLateCall, isOutsideCall, type Transactions } from "../transactions.ts"
+import { findWriteError, isCommitted } from "../logs.ts"
+import { success, type TxnProduce, type WriteTxnMarkers } from "../requests.ts"
+import type { CallName, TransactionalState, TransactionalView } from "../state.ts"
+import { isLateCall, isOutsideCall, type TransactionSetup } from "../transactions.ts"
 import {
-  type Check,
+  type AppendCheck,
   checkMarker,
   checkRecord,
   checkUnverifiedRecord,
@@ -24,51 +24,51 @@ import {
 } from "./checks.ts"
 import { forgetAttempts, noteAttempt, overtakes } from "./first-attempts.ts"
 
-type ToLeader = Produce | WriteTxnMarkers
+type ToLeader = TxnProduce | WriteTxnMarkers
 
-const contentOf = (request: ToLeader): Written | Marker =>
+const contentOf = (request: ToLeader): TxnLogRecord | TxnMarker =>
   request.kind === "Produce" ? request.written : request.marker
 
-function knownTo(
-  { logs }: Transactions,
-  state: View,
+function readProducerState(
+  { logs }: TransactionSetup,
+  state: TransactionalView,
   broker: BrokerId,
   request: ToLeader,
-): ProducerState<Marker> | null {
+): ProducerState<TxnMarker> | null {
   const entries = logs.leader(state, broker, request.partition)?.entries ?? []
   return producerState({ log: logs.isPlain ? entries : current(entries) }, contentOf(request).producerId)
 }
 
 /** What the leader of a partition does with the records and markers of transactions. */
-export function partitionActions(transactions: Transactions): readonly Action<Transactional>[] {
+export function partitionActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const { logs, rules, calls } = transactions
-  const takes = (state: View, broker: BrokerId, { partition }: ToLeader): boolean =>
-    obstacleToWrite(logs, state, broker, partition) === null
+  const takes = (state: TransactionalView, broker: BrokerId, { partition }: ToLeader): boolean =>
+    findWriteError(logs, state, broker, partition) === null
   const records = [...calls.producers, ...calls.late]
   return [
     // The first record of a transaction waits until the coordinator has been asked (UnifiedLog.maybeStartTransactionVerification).
-    action<Transactional, Arrival>("ReceiveRecord", {
+    action<TransactionalState, CallArrival>("ReceiveRecord", {
       kind: "protocol",
       cites: ["transactions.verification", "transactions.epoch-before-verification", "transactions.producer-state"],
-      choices: arrivals(transactions, records),
+      choices: listArrivals(transactions, records),
       guard(state, { call: name, broker }) {
         const call = callOf(state, name, "Produce")
-        return isOnItsWay(call) && takes(state, broker, call.request)
+        return isInFlight(call) && takes(state, broker, call.request)
       },
       effect(draft, { call, broker }) {
         const request = current(callOf(draft, call, "Produce")?.request)
         if (request === undefined) return
-        const known = knownTo(transactions, draft, broker, request)
+        const known = readProducerState(transactions, draft, broker, request)
         if (!needsVerification(rules, known, request))
           appendChecked(transactions, draft, { call, broker }, request, checkUnverifiedRecord(rules, known, request))
         else {
           const leaderEpoch = logs.leader(draft, broker, request.partition)?.leaderEpoch ?? 0
-          move(draft, call, { atLeader: { broker, leaderEpoch, stage: "received", hasGuard: true } })
+          moveCall(draft, call, { atLeader: { broker, leaderEpoch, stage: "received", hasGuard: true } })
           if (isOutsideCall(call)) noteAttempt(draft, request, broker, leaderEpoch)
         }
       },
     }),
-    action<Transactional, { readonly call: CallName }>("AppendVerifiedRecord", {
+    action<TransactionalState, { readonly call: CallName }>("AppendVerifiedRecord", {
       kind: "protocol",
       cites: ["transactions.verification-guard", "transactions.fenced-while-verified", "transactions.producer-state"],
       choices: records.map((call) => ({ call })),
@@ -80,30 +80,30 @@ export function partitionActions(transactions: Transactions): readonly Action<Tr
         const { request, atLeader } = current(callOf(draft, call, "Produce")) ?? {}
         if (request === undefined || atLeader?.stage !== "verified") return
         const { broker, hasGuard } = atLeader
-        const known = knownTo(transactions, draft, broker, request)
+        const known = readProducerState(transactions, draft, broker, request)
         const check = checkRecord(rules, known, request, hasGuard)
         if (isFenced(known, request) && !isLateCall(call) && check !== "append" && "error" in check)
           noteRefusalOfFenced(draft, request.producer, check.error)
         appendChecked(transactions, draft, { call, broker }, request, check)
       },
     }),
-    action<Transactional, Arrival>("AppendMarker", {
+    action<TransactionalState, CallArrival>("AppendMarker", {
       kind: "protocol",
       cites: ["transactions.markers", "transactions.marker-epochs", "transactions.repeated-marker"],
-      choices: arrivals(transactions, [...calls.markers, ...calls.late]),
+      choices: listArrivals(transactions, [...calls.markers, ...calls.late]),
       guard(state, { call: name, broker }) {
         const call = callOf(state, name, "WriteTxnMarkers")
-        if (!isOnItsWay(call) || !takes(state, broker, call.request)) return false
+        if (!isInFlight(call) || !takes(state, broker, call.request)) return false
         return isLateCall(name) || logs.connects(state, call.request.coordinator, broker)
       },
       effect(draft, arrival) {
         const request = current(callOf(draft, arrival.call, "WriteTxnMarkers")?.request)
         if (request === undefined) return
-        const known = knownTo(transactions, draft, arrival.broker, request)
+        const known = readProducerState(transactions, draft, arrival.broker, request)
         appendChecked(transactions, draft, arrival, request, checkMarker(rules, known, request.marker))
       },
     }),
-    action<Transactional, { readonly call: CallName }>("AcknowledgeAppend", {
+    action<TransactionalState, { readonly call: CallName }>("AcknowledgeAppend", {
       kind: "protocol",
       cites: ["transactions.markers", "transactions.producer-state"],
       choices: [...calls.producers, ...calls.markers].map((call) => ({ call })),
@@ -112,26 +112,26 @@ export function partitionActions(transactions: Transactions): readonly Action<Tr
         if (atLeader?.stage !== "appended" || request === undefined || !("partition" in request)) return false
         return isCommitted(logs, state, atLeader.broker, request.partition, atLeader.offset)
       },
-      effect: (draft, { call }) => answer(transactions, draft, call, success),
+      effect: (draft, { call }) => respond(transactions, draft, call, success),
     }),
   ]
 }
 
 /** Refuses a request, or lets it wait for the high watermark. */
 function appendChecked(
-  transactions: Transactions,
-  draft: Draft<Transactional>,
-  { call, broker }: Arrival,
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  { call, broker }: CallArrival,
   request: ToLeader,
-  ofLog: Check,
+  ofLog: AppendCheck,
 ): void {
   const { logs } = transactions
   const isEarly = isOutsideCall(call) && request.kind === "Produce" && overtakes(draft, broker, request)
   let check = ofLog
   if (ofLog === "append")
-    check = isEarly ? outOfOrder : (refusalOfGroup(transactions, draft, broker, request) ?? "append")
+    check = isEarly ? outOfOrder : (validateGroupOffset(transactions, draft, broker, request) ?? "append")
   if (check !== "append" && "error" in check) {
-    answer(transactions, draft, call, check)
+    respond(transactions, draft, call, check)
     return
   }
   const more = (request.kind === "Produce" && request.more) || []
@@ -147,8 +147,8 @@ function appendChecked(
 
 /** The coordinator's response about a record is worth nothing once its transaction may have ended (UnifiedLog.updateProducers). */
 function removeGuards(
-  { rules, calls }: Transactions,
-  draft: Draft<Transactional>,
+  { rules, calls }: TransactionSetup,
+  draft: Draft<TransactionalState>,
   broker: BrokerId,
   appended: ToLeader,
 ): void {
@@ -158,6 +158,6 @@ function removeGuards(
     if (request?.partition !== appended.partition || atLeader?.broker !== broker || atLeader.stage === "appended")
       continue
     if (request.written.producerId === contentOf(appended).producerId && !keepsGuard(rules, request, marker))
-      move(draft, name, { atLeader: { ...atLeader, hasGuard: false } })
+      moveCall(draft, name, { atLeader: { ...atLeader, hasGuard: false } })
   }
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest"
 import { producerState } from "../../broker/decisions/producer-state.ts"
 import { transactionsSection } from "../config.ts"
-import type { Content, Marker, Protocol, Written } from "../entries.ts"
-import type { Produce } from "../requests.ts"
+import type { TxnLogContent, TxnLogRecord, TxnMarker, TxnProtocol } from "../entries.ts"
+import type { TxnProduce } from "../requests.ts"
 import { checkMarker, checkRecord, keepsGuard, needsVerification } from "./checks.ts"
 import { lastStableOffset, visibleWrites } from "./stable-offset.ts"
 
 const rules = (given = {}) => transactionsSection.parse(given)
-const record = (producerEpoch: number, sequence: number, producerId = 1): Written => ({
+const record = (producerEpoch: number, sequence: number, producerId = 1): TxnLogRecord => ({
   kind: "record",
   value: 1,
   transaction: 1,
@@ -15,7 +15,7 @@ const record = (producerEpoch: number, sequence: number, producerId = 1): Writte
   producerEpoch,
   sequence,
 })
-const marker = (producerEpoch: number, more: Partial<Marker> = {}): Marker => ({
+const marker = (producerEpoch: number, more: Partial<TxnMarker> = {}): TxnMarker => ({
   kind: "marker",
   producerId: 1,
   producerEpoch,
@@ -24,7 +24,7 @@ const marker = (producerEpoch: number, more: Partial<Marker> = {}): Marker => ({
   protocol: "KIP-890",
   ...more,
 })
-const produce = (written: Written, protocol: Protocol = "KIP-890"): Produce => ({
+const produce = (written: TxnLogRecord, protocol: TxnProtocol = "KIP-890"): TxnProduce => ({
   kind: "Produce",
   producer: 1,
   id: "app",
@@ -32,15 +32,15 @@ const produce = (written: Written, protocol: Protocol = "KIP-890"): Produce => (
   written,
   protocol,
 })
-const entriesOf = (...contents: Content[]) => contents.map((content) => ({ epoch: 0, content }))
-const knownFrom = (...contents: Content[]) => producerState<Marker>({ log: entriesOf(...contents) }, 1)
+const entriesOf = (...contents: TxnLogContent[]) => contents.map((content) => ({ epoch: 0, content }))
+const knownFrom = (...contents: TxnLogContent[]) => producerState<TxnMarker>({ log: entriesOf(...contents) }, 1)
 
 const oldEpoch = { error: "INVALID_PRODUCER_EPOCH" }
 const outOfOrder = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
 
 describe("a leader that receives a record", () => {
   it("asks the coordinator only about the first one of a transaction", () => {
-    const asks = (written: Written, ...log: Content[]) =>
+    const asks = (written: TxnLogRecord, ...log: TxnLogContent[]) =>
       needsVerification(rules(), knownFrom(...log), produce(written))
     expect(asks(record(0, 0))).toBe(true)
     expect(asks(record(0, 1), record(0, 0))).toBe(false)
@@ -70,7 +70,8 @@ describe("a leader that receives a record", () => {
     expect(keepsGuard(rules({ verificationGuard: "removedByAnyMarker" }), produce(record(1, 0)), marker(1))).toBe(false)
   })
 
-  const check = (written: Written, ...log: Content[]) => checkRecord(rules(), knownFrom(...log), produce(written), true)
+  const check = (written: TxnLogRecord, ...log: TxnLogContent[]) =>
+    checkRecord(rules(), knownFrom(...log), produce(written), true)
 
   it("recognises the last five batches, until the epoch rises", () => {
     const six = [0, 1, 2, 3, 4, 5].map((sequence) => record(0, sequence))
@@ -81,7 +82,7 @@ describe("a leader that receives a record", () => {
 
   it("recognises a batch of several records only as a whole", () => {
     const log = [0, 1].map((offsetDelta) => ({ content: record(0, offsetDelta), offsetDelta }))
-    const sent = (first: number, ...more: Written[]) =>
+    const sent = (first: number, ...more: TxnLogRecord[]) =>
       checkRecord(rules(), producerState({ log }, 1), { ...produce(record(0, first)), more }, true)
     expect([sent(0, record(0, 1)), sent(0), sent(1), sent(2)]).toEqual([
       { duplicateOf: 0 },

@@ -1,39 +1,53 @@
 import type { ProducerState } from "../../broker/decisions/producer-state.ts"
 import { findDuplicateBatch, nextSequence } from "../../broker/decisions/producer-state.ts"
-import type { Rules } from "../config.ts"
-import type { Marker } from "../entries.ts"
-import type { Answer, Produce, TransactionError } from "../requests.ts"
+import type { TransactionRules } from "../config.ts"
+import type { TxnMarker } from "../entries.ts"
+import type { TransactionError, TxnProduce, TxnResponse } from "../requests.ts"
 
 /** What a leader does with a record or a marker. */
-export type Check = (Answer & { readonly error: TransactionError }) | { readonly duplicateOf: number } | "append"
+export type AppendCheck =
+  | (TxnResponse & { readonly error: TransactionError })
+  | { readonly duplicateOf: number }
+  | "append"
 
-export const outOfOrder: Check = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
+export const outOfOrder: AppendCheck = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }
 
-const hasOpenTransaction = (rules: Rules, known: ProducerState<Marker> | null, { written }: Produce): boolean =>
-  known?.isOpen === true && (known.producerEpoch === written.producerEpoch || ignoresEpoch(rules))
+const hasOpenTransaction = (
+  rules: TransactionRules,
+  known: ProducerState<TxnMarker> | null,
+  { written }: TxnProduce,
+): boolean => known?.isOpen === true && (known.producerEpoch === written.producerEpoch || ignoresEpoch(rules))
 
-export const isFenced = (known: ProducerState<Marker> | null, { written }: Produce): boolean =>
+export const isFenced = (known: ProducerState<TxnMarker> | null, { written }: TxnProduce): boolean =>
   known !== null && written.producerEpoch < known.producerEpoch
 
 /** Whether a leader asks the coordinator before it checks a record (UnifiedLog.maybeStartTransactionVerification). */
-export const needsVerification = (rules: Rules, known: ProducerState<Marker> | null, request: Produce): boolean =>
+export const needsVerification = (
+  rules: TransactionRules,
+  known: ProducerState<TxnMarker> | null,
+  request: TxnProduce,
+): boolean =>
   (!isFenced(known, request) || verifiesOlderEpoch(rules)) &&
   !hasOpenTransaction(rules, known, request) &&
   !skipsVerification(rules, request)
 
 /** The check of a record about which the leader does not ask. An older epoch is rejected before any guard counts. */
-export const checkUnverifiedRecord = (rules: Rules, known: ProducerState<Marker> | null, request: Produce): Check =>
+export const checkUnverifiedRecord = (
+  rules: TransactionRules,
+  known: ProducerState<TxnMarker> | null,
+  request: TxnProduce,
+): AppendCheck =>
   isFenced(known, request) && !verifiesOlderEpoch(rules)
     ? { error: "INVALID_PRODUCER_EPOCH", isUnverified: true }
     : checkRecord(rules, known, request, false)
 
 /** UnifiedLog.analyzeAndValidateProducerState and ProducerAppendInfo.checkSequence. */
 export function checkRecord(
-  rules: Rules,
-  known: ProducerState<Marker> | null,
-  request: Produce,
+  rules: TransactionRules,
+  known: ProducerState<TxnMarker> | null,
+  request: TxnProduce,
   hasGuard: boolean,
-): Check {
+): AppendCheck {
   if (request.isInvalid) return { error: "INVALID_RECORD" }
   const { sequence, producerEpoch: epoch, kind } = request.written
   const duplicateOf = findDuplicateBatch(known, { epoch, sequence, count: 1 + (request.more?.length ?? 0) })
@@ -52,7 +66,11 @@ export function checkRecord(
  * A marker of KIP-890 has a higher epoch than the records of its transaction. So one with the epoch of an open transaction is a
  * late copy of the marker before (ProducerAppendInfo.checkProducerEpoch and checkCoordinatorEpoch, KIP-1228).
  */
-export function checkMarker(rules: Rules, known: ProducerState<Marker> | null, marker: Marker): Check {
+export function checkMarker(
+  rules: TransactionRules,
+  known: ProducerState<TxnMarker> | null,
+  marker: TxnMarker,
+): AppendCheck {
   if (known === null) return "append"
   const { lastMarker } = known
   if (marker.producerEpoch < known.producerEpoch) return { error: "INVALID_PRODUCER_EPOCH" }
@@ -68,47 +86,47 @@ export function checkMarker(rules: Rules, known: ProducerState<Marker> | null, m
 
 /** A record or marker ends the guard of its producer id, except the marker of KIP-890 that has begun the guard's epoch. */
 export const keepsGuard = (
-  rules: Rules,
-  { written, protocol }: Pick<Produce, "written" | "protocol">,
-  marker: Marker | null,
+  rules: TransactionRules,
+  { written, protocol }: Pick<TxnProduce, "written" | "protocol">,
+  marker: TxnMarker | null,
 ): boolean => protocol === "KIP-890" && marker?.producerEpoch === written.producerEpoch && !removesEveryGuard(rules)
 
 /** Only with `repeatedMarker: recognised` do markers name their decision. */
-const isRecognised = ({ decidedAt, coordinatorEpoch }: Marker, last: Marker): boolean =>
+const isRecognised = ({ decidedAt, coordinatorEpoch }: TxnMarker, last: TxnMarker): boolean =>
   decidedAt !== undefined && coordinatorEpoch === last.coordinatorEpoch && decidedAt <= (last.decidedAt ?? -1)
 
 /** KAFKA-14561. With KIP-890 the leader must still ask, because that adds the partition. */
-const skipsVerification = (rules: Rules, request: Produce): boolean =>
+const skipsVerification = (rules: TransactionRules, request: TxnProduce): boolean =>
   request.protocol === "KIP-98" && isUnverified(rules, request)
 
 /** KAFKA-15449. */
-const isUnverified = ({ verification }: Rules, { written }: Produce): boolean =>
+const isUnverified = ({ verification }: TransactionRules, { written }: TxnProduce): boolean =>
   verification === "disabled" || (verification === "recordsOnly" && written.kind === "offset")
 
 /** KAFKA-14884. */
-const ignoresGuard = (rules: Rules, request: Produce): boolean =>
+const ignoresGuard = (rules: TransactionRules, request: TxnProduce): boolean =>
   isUnverified(rules, request) || rules.verificationGuard === "none"
 
 /** KAFKA-14563. */
-const ignoresEpoch = (rules: Rules): boolean => rules.epochBeforeVerification === "ignored"
+const ignoresEpoch = (rules: TransactionRules): boolean => rules.epochBeforeVerification === "ignored"
 
 /** KAFKA-18042. */
-const verifiesOlderEpoch = (rules: Rules): boolean => rules.epochBeforeVerification !== "checked"
+const verifiesOlderEpoch = (rules: TransactionRules): boolean => rules.epochBeforeVerification !== "checked"
 
 /** KAFKA-19690. */
-const checksGuardFirst = (rules: Rules): boolean => rules.fencedWhileVerified === "stateError"
+const checksGuardFirst = (rules: TransactionRules): boolean => rules.fencedWhileVerified === "stateError"
 
 /** KAFKA-18575. */
-const removesEveryGuard = (rules: Rules): boolean => rules.verificationGuard === "removedByAnyMarker"
+const removesEveryGuard = (rules: TransactionRules): boolean => rules.verificationGuard === "removedByAnyMarker"
 
 /** KAFKA-18202. */
-const acceptsAnyStart = (rules: Rules): boolean => rules.firstSequence === "any"
+const acceptsAnyStart = (rules: TransactionRules): boolean => rules.firstSequence === "any"
 
 /** KAFKA-19446. */
-const appendsLateMarker = (rules: Rules): boolean => rules.sameEpochMarker === "appended"
+const appendsLateMarker = (rules: TransactionRules): boolean => rules.sameEpochMarker === "appended"
 
 /** KAFKA-19999. */
-const refusesRepeatedMarker = (rules: Rules): boolean => rules.sameEpochMarker === "refused"
+const refusesRepeatedMarker = (rules: TransactionRules): boolean => rules.sameEpochMarker === "refused"
 
 /** A mutant: the marker of a replaced coordinator can end a later transaction. */
-const obeysOlderCoordinator = (rules: Rules): boolean => rules.olderCoordinator === "obeyed"
+const obeysOlderCoordinator = (rules: TransactionRules): boolean => rules.olderCoordinator === "obeyed"

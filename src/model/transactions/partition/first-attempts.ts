@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/ids.ts"
-import type { Rules } from "../config.ts"
-import type { Identity, Marker, Written } from "../entries.ts"
-import type { Produce } from "../requests.ts"
-import type { Transactional, View } from "../state.ts"
+import type { TransactionRules } from "../config.ts"
+import type { ProducerIdAndEpoch, TxnLogRecord, TxnMarker } from "../entries.ts"
+import type { TxnProduce } from "../requests.ts"
+import type { TransactionalState, TransactionalView } from "../state.ts"
 import { keepsGuard } from "./checks.ts"
 
 /*
@@ -11,12 +11,12 @@ import { keepsGuard } from "./checks.ts"
  * moment, the second batch could overtake it. A leader prevents that by remembering the lowest number that it has seen (KAFKA-14920).
  */
 
-const keyOf = ({ producerId }: Identity, partition: PartitionName): string => `${producerId} ${partition}`
+const keyOf = ({ producerId }: ProducerIdAndEpoch, partition: PartitionName): string => `${producerId} ${partition}`
 
 /** VerificationStateEntry.maybeUpdateLowestSequenceAndEpoch. */
 export function noteAttempt(
-  draft: Draft<Transactional>,
-  { written, partition, protocol }: Produce,
+  draft: Draft<TransactionalState>,
+  { written, partition, protocol }: TxnProduce,
   broker: BrokerId,
   leaderEpoch: number,
 ): void {
@@ -31,16 +31,16 @@ export function noteAttempt(
 }
 
 /** Whether this leader has seen an earlier batch that is not in its log. */
-export function overtakes(state: View, broker: BrokerId, { written, partition }: Produce): boolean {
+export function overtakes(state: TransactionalView, broker: BrokerId, { written, partition }: TxnProduce): boolean {
   const first = state.firstAttempts?.[keyOf(written, partition)]
   return first?.broker === broker && first.written.sequence < written.sequence
 }
 
 /** An attempt is remembered as long as its guard. */
 export function forgetAttempts(
-  rules: Rules,
-  { firstAttempts }: Draft<Transactional>,
-  appended: Written | Marker,
+  rules: TransactionRules,
+  { firstAttempts }: Draft<TransactionalState>,
+  appended: TxnLogRecord | TxnMarker,
   partition: PartitionName,
 ): void {
   const key = keyOf(appended, partition)

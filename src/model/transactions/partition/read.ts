@@ -2,10 +2,10 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { BrokerId, PartitionName } from "../../broker/ids.ts"
-import type { Rules } from "../config.ts"
+import type { TransactionRules } from "../config.ts"
 import type { LeaderLog } from "../logs.ts"
-import type { Transactional } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
+import type { TransactionalState } from "../state.ts"
+import type { TransactionSetup } from "../transactions.ts"
 import { fetchEnd, lastStableOffset, visibleWrites } from "./stable-offset.ts"
 
 interface Leader {
@@ -14,10 +14,10 @@ interface Leader {
 }
 
 /** A consumer reads all that a leader gives it, from the start of the partition. */
-export function readActions({ logs, rules, dataPartitions }: Transactions): readonly Action<Transactional>[] {
+export function readActions({ logs, rules, dataPartitions }: TransactionSetup): readonly Action<TransactionalState>[] {
   const choices = dataPartitions.flatMap((partition) => logs.brokers.map((broker) => ({ partition, broker })))
   return [
-    action<Transactional, Leader>("ReadPartition", {
+    action<TransactionalState, Leader>("ReadPartition", {
       kind: "workload",
       spends: "reads",
       cites: ["transactions.last-stable-offset", "transactions.read-committed"],
@@ -30,7 +30,7 @@ export function readActions({ logs, rules, dataPartitions }: Transactions): read
         else noteRead(rules, draft, partition, log, fetchEnd(rules, log))
       },
     }),
-    action<Transactional, Leader>("FinishRead", {
+    action<TransactionalState, Leader>("FinishRead", {
       kind: "protocol",
       cites: ["transactions.last-stable-offset"],
       choices,
@@ -48,8 +48,8 @@ export function readActions({ logs, rules, dataPartitions }: Transactions): read
 }
 
 function noteRead(
-  rules: Rules,
-  draft: Draft<Transactional>,
+  rules: TransactionRules,
+  draft: Draft<TransactionalState>,
   partition: PartitionName,
   log: LeaderLog,
   end: number,
@@ -63,7 +63,7 @@ function noteRead(
 }
 
 /** KAFKA-9807. The leader has found no open transaction below the high watermark, which may rise before it reads it again. */
-const readsHighWatermarkAgain = (rules: Rules, log: LeaderLog): boolean =>
+const readsHighWatermarkAgain = (rules: TransactionRules, log: LeaderLog): boolean =>
   rules.isolationLevel === "read_committed" &&
   lastStableOffset(log) === log.highWatermark &&
   rules.highWatermarkReads === "twice"

@@ -2,47 +2,47 @@ import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { type Action, action } from "../../../engine/model.ts"
 import type { PartitionName } from "../../broker/ids.ts"
-import { callOf, isOnItsWay } from "../calls.ts"
-import type { Result } from "../entries.ts"
-import { hasRoomForLate, leaveBehind } from "../late-requests.ts"
+import { callOf, isInFlight } from "../calls.ts"
+import type { TxnResult } from "../entries.ts"
+import { hasRoomForLate, keepAsLateRequest } from "../late-requests.ts"
 import type { ProducerNumber } from "../requests.ts"
-import type { Producer, Transactional, View } from "../state.ts"
-import { predecessorOf, producerCall, type Transactions } from "../transactions.ts"
-import { include } from "./answers.ts"
-import { ended, giveUpRecord, refuseRecord } from "./errors.ts"
+import type { TransactionalState, TransactionalView, TxnProducer } from "../state.ts"
+import { predecessorOf, producerCall, type TransactionSetup } from "../transactions.ts"
+import { includePartition } from "./answers.ts"
+import { giveUpRecord, inactiveProducer, refuseRecord } from "./errors.ts"
 import { begin, initialise } from "./next-request.ts"
 
-interface One {
+interface Choice {
   readonly producer: ProducerNumber
 }
 
 /** A transaction writes one record to each of `partitions`, in their order. */
-interface Plan extends One {
+interface Plan extends Choice {
   readonly partitions: readonly PartitionName[]
-  readonly result: Result
+  readonly result: TxnResult
 }
 
 /** All lists of one to `most` of the partitions, the shorter ones first. */
-function listsOf(partitions: readonly PartitionName[], most: number): readonly (readonly PartitionName[])[] {
-  const shorter = most > 1 ? listsOf(partitions, most - 1) : []
+function listSequences(partitions: readonly PartitionName[], most: number): readonly (readonly PartitionName[])[] {
+  const shorter = most > 1 ? listSequences(partitions, most - 1) : []
   return [[], ...shorter].flatMap((list) => partitions.map((partition) => [...list, partition]))
 }
 
-const isRunning = (state: View, producer: ProducerNumber): boolean =>
+const isRunning = (state: TransactionalView, producer: ProducerNumber): boolean =>
   ["initialising", "ready", "inTransaction"].includes(state.producers[producer]?.status ?? "")
 
 /** A request that is on its way dies with the producer. One that has arrived continues. */
-export function crashProducer(draft: Draft<Transactional>, producer: ProducerNumber): void {
-  draft.producers[producer] = ended("crashed") as Draft<Producer>
-  if (isOnItsWay(draft.calls[producerCall(producer)])) draft.calls[producerCall(producer)] = null
+export function crashProducer(draft: Draft<TransactionalState>, producer: ProducerNumber): void {
+  draft.producers[producer] = inactiveProducer("crashed") as Draft<TxnProducer>
+  if (isInFlight(draft.calls[producerCall(producer)])) draft.calls[producerCall(producer)] = null
 }
 
 /** What applications and their producers do by themselves. */
-export function producerActions(transactions: Transactions): readonly Action<Transactional>[] {
+export function producerActions(transactions: TransactionSetup): readonly Action<TransactionalState>[] {
   const each = transactions.producers.map((producer) => ({ producer }))
-  const lists = listsOf(transactions.dataPartitions, transactions.rules.recordsPerTransaction)
+  const lists = listSequences(transactions.dataPartitions, transactions.rules.recordsPerTransaction)
   return [
-    action<Transactional, One>("StartProducer", {
+    action<TransactionalState, Choice>("StartProducer", {
       kind: "workload",
       spends: "producerStarts",
       cites: ["transactions.init-producer-id"],
@@ -52,7 +52,7 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
         state.producers[predecessorOf(transactions, producer) ?? 0]?.status !== "absent",
       effect: (draft, { producer }) => initialise(transactions, draft, producer),
     }),
-    action<Transactional, Plan>("BeginTransaction", {
+    action<TransactionalState, Plan>("BeginTransaction", {
       kind: "workload",
       spends: "transactionsBegun",
       cites: ["transactions.producer", "transactions.old-epoch-error", "transactions.unknown-id-error"],
@@ -69,7 +69,7 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
         begin(transactions, draft, producer, writes, result)
       },
     }),
-    action<Transactional, One>("CrashProducer", {
+    action<TransactionalState, Choice>("CrashProducer", {
       kind: "fault",
       spends: "producerCrashes",
       cites: ["transactions.producer"],
@@ -78,14 +78,14 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
       effect: (draft, { producer }) => crashProducer(draft, producer),
     }),
     // The next record never leaves the client, as when it is too large.
-    action<Transactional, One>("RefuseRecord", {
+    action<TransactionalState, Choice>("RefuseRecord", {
       kind: "fault",
       spends: "failedSends",
       cites: ["transactions.refused-record"],
       choices: each,
       guard: (state, { producer }) =>
         state.producers[producer]?.transaction?.writes[0]?.payload.kind === "record" &&
-        isOnItsWay(state.calls[producerCall(producer)]) &&
+        isInFlight(state.calls[producerCall(producer)]) &&
         !state.calls[producerCall(producer)]?.wasSent,
       effect(draft, { producer }) {
         draft.calls[producerCall(producer)] = null
@@ -93,7 +93,7 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
       },
     }),
     // delivery.timeout.ms has passed.
-    action<Transactional, One>("GiveUpRecord", {
+    action<TransactionalState, Choice>("GiveUpRecord", {
       kind: "fault",
       spends: "failedSends",
       cites: ["transactions.failed-send"],
@@ -106,8 +106,8 @@ export function producerActions(transactions: Transactions): readonly Action<Tra
         const own = draft.producers[producer]
         const call = current(callOf(draft, producerCall(producer), "Produce"))
         if (!own || !call) return
-        include(own, call.request.partition)
-        leaveBehind(transactions, draft, producerCall(producer))
+        includePartition(own, call.request.partition)
+        keepAsLateRequest(transactions, draft, producerCall(producer))
         draft.calls[producerCall(producer)] = null
         giveUpRecord(transactions, draft, call)
       },

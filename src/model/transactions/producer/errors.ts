@@ -1,18 +1,18 @@
 import type { Draft } from "immer"
-import type { Rules } from "../config.ts"
+import type { TransactionRules } from "../config.ts"
 import { isMemberError } from "../group/answers.ts"
 import { noteError } from "../history.ts"
-import type { CoordinatorRequest, Produce, ProducerNumber, TransactionError } from "../requests.ts"
-import type { Call, Producer, Transactional } from "../state.ts"
-import { protocolOf, type Transactions } from "../transactions.ts"
+import type { CoordinatorRequest, ProducerNumber, TransactionError, TxnProduce } from "../requests.ts"
+import type { TransactionalState, TxnCall, TxnProducer } from "../state.ts"
+import { protocolOf, type TransactionSetup } from "../transactions.ts"
 import { sendNext } from "./next-request.ts"
 
 /* What a producer and its application do after an error (TransactionManager.maybeTransitionToErrorState and the handlers). */
 
-export type Sent = CoordinatorRequest | Produce
+export type TxnProducerRequest = CoordinatorRequest | TxnProduce
 
 /** A producer that has ended. It keeps nothing, so that states differ less. */
-export const ended = (status: "absent" | "failed" | "crashed"): Producer => ({
+export const inactiveProducer = (status: "absent" | "failed" | "crashed"): TxnProducer => ({
   status,
   identity: null,
   sequences: {},
@@ -22,9 +22,9 @@ export const ended = (status: "absent" | "failed" | "crashed"): Producer => ({
 
 /** A rejected record calls for an abort, even if its epoch is old. So does an offset that the group rejects. Other errors are fatal. */
 export function receiveError(
-  transactions: Transactions,
-  draft: Draft<Transactional>,
-  request: Sent,
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  request: TxnProducerRequest,
   error: TransactionError,
 ): void {
   const { rules } = transactions
@@ -39,40 +39,52 @@ export function receiveError(
 }
 
 /** The producer itself rejects its next record. */
-export function refuseRecord(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+export function refuseRecord(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  producer: ProducerNumber,
+): void {
   if (ignoresRefusal(transactions.rules)) skipRecord(transactions, draft, producer)
   else failSend(transactions, draft, producer)
 }
 
 /** The producer stops waiting for a record that may still be appended. */
-export function giveUpRecord(transactions: Transactions, draft: Draft<Transactional>, call: Call<Produce>): void {
+export function giveUpRecord(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  call: TxnCall<TxnProduce>,
+): void {
   const { producer } = call.request
   if (cannotRaiseEpoch(transactions, producer)) giveUpInSameEpoch(transactions, draft, call)
   else failSend(transactions, draft, producer)
 }
 
 /** After a failed send the application can only abort. A producer of KIP-98 then needs a new epoch for its sequence numbers. */
-function failSend(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+function failSend(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
   const own = draft.producers[producer]
   if (own) own.needsEpoch = protocolOf(transactions, producer) === "KIP-98" && !cannotRaiseEpoch(transactions, producer)
   abort(transactions, draft, producer)
 }
 
-function abort(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+function abort(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
   Object.assign(draft.producers[producer]?.transaction ?? {}, { writes: [], result: "abort" })
   sendNext(transactions, draft, producer)
 }
 
-function fail(draft: Draft<Transactional>, producer: ProducerNumber): void {
-  draft.producers[producer] = ended("failed") as Draft<Producer>
+function fail(draft: Draft<TransactionalState>, producer: ProducerNumber): void {
+  draft.producers[producer] = inactiveProducer("failed") as Draft<TxnProducer>
 }
 
 /** Before KIP-360. */
-const cannotRaiseEpoch = (transactions: Transactions, producer: ProducerNumber): boolean =>
+const cannotRaiseEpoch = (transactions: TransactionSetup, producer: ProducerNumber): boolean =>
   protocolOf(transactions, producer) === "KIP-98" && transactions.rules.epochAfterFailure === "kept"
 
 /** The record's sequence number is used up. If the record was being retried, the producer fails (Sender.runOnce). */
-function giveUpInSameEpoch(transactions: Transactions, draft: Draft<Transactional>, call: Call<Produce>): void {
+function giveUpInSameEpoch(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  call: TxnCall<TxnProduce>,
+): void {
   const { producer, partition, written } = call.request
   Object.assign(draft.producers[producer]?.sequences ?? {}, { [partition]: written.sequence + 1 })
   if (call.wasSent) fail(draft, producer)
@@ -80,15 +92,23 @@ function giveUpInSameEpoch(transactions: Transactions, draft: Draft<Transactiona
 }
 
 /** Before KIP-588. */
-const failsOnOldEpoch = (rules: Rules, error: TransactionError): boolean =>
+const failsOnOldEpoch = (rules: TransactionRules, error: TransactionError): boolean =>
   error === "INVALID_PRODUCER_EPOCH" && rules.oldEpochError === "fatal"
 
 /** KAFKA-18019. */
-const recoversFromUnknownId = (rules: Rules, { kind }: Sent, error: TransactionError): boolean =>
+const recoversFromUnknownId = (
+  rules: TransactionRules,
+  { kind }: TxnProducerRequest,
+  error: TransactionError,
+): boolean =>
   error === "INVALID_PRODUCER_ID_MAPPING" && kind !== "InitProducerId" && rules.unknownIdError === "abortable"
 
 /** The abort sends no EndTxn, but InitProducerId. */
-function abortForNewId(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+function abortForNewId(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  producer: ProducerNumber,
+): void {
   const own = draft.producers[producer]
   if (!own?.transaction) return
   own.transaction.partitions = []
@@ -97,9 +117,9 @@ function abortForNewId(transactions: Transactions, draft: Draft<Transactional>, 
 }
 
 /** KAFKA-9279. */
-const ignoresRefusal = (rules: Rules): boolean => rules.refusedRecord === "ignored"
+const ignoresRefusal = (rules: TransactionRules): boolean => rules.refusedRecord === "ignored"
 
-function skipRecord(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+function skipRecord(transactions: TransactionSetup, draft: Draft<TransactionalState>, producer: ProducerNumber): void {
   const transaction = draft.producers[producer]?.transaction
   if (transaction) transaction.writes = transaction.writes.slice(1)
   sendNext(transactions, draft, producer)

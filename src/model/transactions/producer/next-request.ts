@@ -1,15 +1,19 @@
 import type { Draft } from "immer"
 import { current } from "../../../engine/draft/index.ts"
 import { send } from "../calls.ts"
-import type { Result } from "../entries.ts"
+import type { TxnResult } from "../entries.ts"
 import { endProcessing } from "../group/answers.ts"
 import { noteOutcome } from "../history.ts"
 import type { ProducerNumber } from "../requests.ts"
-import type { Producer, Transactional, Write } from "../state.ts"
-import { idOf, producerCall, protocolOf, type Transactions } from "../transactions.ts"
+import type { TransactionalState, TxnProducer, TxnWrite } from "../state.ts"
+import { idOf, producerCall, protocolOf, type TransactionSetup } from "../transactions.ts"
 
 /** A new producer asks for an identity, and one that has an identity for its next epoch. */
-export function initialise(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+export function initialise(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  producer: ProducerNumber,
+): void {
   const own = draft.producers[producer]
   if (!own) return
   own.status = "initialising"
@@ -23,22 +27,29 @@ export function initialise(transactions: Transactions, draft: Draft<Transactiona
 
 /** An application begins a transaction, in which it makes these writes one after another, and then commits or aborts. */
 export function begin(
-  transactions: Transactions,
-  draft: Draft<Transactional>,
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
   producer: ProducerNumber,
-  writes: readonly Write[],
-  result: Result,
+  writes: readonly TxnWrite[],
+  result: TxnResult,
 ): void {
   draft.issued.transactions += 1
   const number = draft.issued.transactions
-  const change: Partial<Producer> = { status: "inTransaction", transaction: { number, writes, result, partitions: [] } }
+  const change: Partial<TxnProducer> = {
+    status: "inTransaction",
+    transaction: { number, writes, result, partitions: [] },
+  }
   Object.assign(draft.producers[producer] ?? {}, change)
   Object.assign(draft.history.begun, { [number]: { producer, writes, called: null, hasSucceeded: false } })
   sendNext(transactions, draft, producer)
 }
 
 /** Sends the next request of a transaction. With KIP-98, a partition is added before its first record leaves. */
-export function sendNext(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+export function sendNext(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  producer: ProducerNumber,
+): void {
   const { transaction, identity, sequences } = current(draft.producers[producer]) ?? {}
   if (!transaction || !identity) return
   const from = { producer, id: idOf(transactions, producer) }
@@ -60,7 +71,11 @@ export function sendNext(transactions: Transactions, draft: Draft<Transactional>
 }
 
 /** The call to commit or abort returns. If the producer needs a new epoch, it does so only once it has that. */
-export function finish(transactions: Transactions, draft: Draft<Transactional>, producer: ProducerNumber): void {
+export function finish(
+  transactions: TransactionSetup,
+  draft: Draft<TransactionalState>,
+  producer: ProducerNumber,
+): void {
   const own = draft.producers[producer]
   if (!own) return
   if (own.needsEpoch) {

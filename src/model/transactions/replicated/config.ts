@@ -67,9 +67,9 @@ type TransactionBudget = keyof typeof transactionBudgets
 
 /** A cluster without transactions has none of these in its configuration or in its states. */
 export const budgetsOfTransactions = Object.fromEntries(
-  Object.entries(transactionBudgets).map(([name, [standard, says]]) => [
+  Object.entries(transactionBudgets).map(([name, [defaultValue, says]]) => [
     name,
-    optionalBudget(`${says.replace(/\.$/, "")}. Only with \`transactions\`, where its default is ${standard}.`),
+    optionalBudget(`${says.replace(/\.$/, "")}. Only with \`transactions\`, where its default is ${defaultValue}.`),
   ]),
 ) as Record<TransactionBudget, ReturnType<typeof optionalBudget>>
 
@@ -83,9 +83,9 @@ export interface ReplicatedConfig {
 /** Gives the budgets of transactions their defaults, if the cluster has transactions. */
 export function withTransactionBudgets<C extends ReplicatedConfig>(config: C): C {
   if (config.transactions === undefined) return config
-  const budgets = Object.entries(transactionBudgets).map(([name, [standard]]) => [
+  const budgets = Object.entries(transactionBudgets).map(([name, [defaultValue]]) => [
     name,
-    config.budgets[name] ?? standard,
+    config.budgets[name] ?? defaultValue,
   ])
   return { ...config, budgets: { ...config.budgets, ...Object.fromEntries(budgets) } }
 }
@@ -94,12 +94,12 @@ export function withTransactionBudgets<C extends ReplicatedConfig>(config: C): C
 export const internalTopicKeys = { __transaction_state: "stateTopic", __consumer_offsets: "offsetsTopic" } as const
 
 /** What does not fit together in a cluster with transactions. */
-export function mistakesInTransactions({
+export function validateTransactionConfig({
   kafka,
   transactions,
 }: ReplicatedConfig): readonly { readonly path: string[]; readonly message: string }[] {
   if (transactions === undefined) return []
-  const mistakes = Object.entries(internalTopicKeys).flatMap(([topic, key]) => {
+  const issues = Object.entries(internalTopicKeys).flatMap(([topic, key]) => {
     const { replicationFactor = 0 } = transactions[key]
     return selectWhere(
       [
@@ -120,7 +120,7 @@ export function mistakesInTransactions({
   })
   const hasTopic = Object.values(kafka.topics).some(({ exists }) => exists)
   const message = "expected a topic that exists at the start, for transactions to write to"
-  return hasTopic ? mistakes : [...mistakes, { path: ["kafka", "topics"], message }]
+  return hasTopic ? issues : [...issues, { path: ["kafka", "topics"], message }]
 }
 
 /** What a cluster has only with the key `transactions`. */

@@ -2,27 +2,31 @@ import { type Action, action, type Visible } from "../../../engine/model.ts"
 import { type Kafka, type PartitionName, replicaName } from "../../broker/index.ts"
 import { isUp } from "../../broker/liveness.ts"
 import { hasBudget } from "../../budgets.ts"
-import { answer } from "../answers.ts"
-import { callOf, isOnItsWay } from "../calls.ts"
-import type { Rules } from "../config.ts"
+import { respond } from "../answers.ts"
+import { callOf, isInFlight } from "../calls.ts"
+import type { TransactionRules } from "../config.ts"
 import { success } from "../requests.ts"
 import type { CallName } from "../state.ts"
-import type { Transactions } from "../transactions.ts"
-import { originalTopics, type Replicated } from "./logs.ts"
+import type { TransactionSetup } from "../transactions.ts"
+import { originalTopics, type ReplicatedTxnState } from "./logs.ts"
 
-interface One {
+interface Choice {
   readonly call: CallName
 }
 
 /** What becomes of markers and records for a partition that no longer exists, or seems so. */
 export function deletedTopicActions(
-  transactions: Transactions,
+  transactions: TransactionSetup,
   kafka: Kafka,
   isOriginal = originalTopics(kafka),
-): readonly Action<Replicated>[] {
+): readonly Action<ReplicatedTxnState>[] {
   const { rules, budgets } = transactions
   const { markers, producers } = transactions.calls
-  const seemsDeleted = (state: Visible<Replicated>, partition: PartitionName, asked: "running" | "all"): boolean =>
+  const seemsDeleted = (
+    state: Visible<ReplicatedTxnState>,
+    partition: PartitionName,
+    asked: "running" | "all",
+  ): boolean =>
     state.budgets.topicsDeleted !== budgets.topicsDeleted &&
     !kafka.brokers.some(
       (broker) =>
@@ -31,22 +35,22 @@ export function deletedTopicActions(
     )
   return [
     // Only the coordinator's own metadata counts (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue).
-    action<Replicated, One>("SkipUnknownPartition", {
+    action<ReplicatedTxnState, Choice>("SkipUnknownPartition", {
       kind: "protocol",
       cites: ["transactions.unknown-partition", "transactions.offline-partition"],
       choices: markers.map((call) => ({ call })),
       guard(state, { call: name }) {
         const call = callOf(state, name, "WriteTxnMarkers")
-        if (!isOnItsWay(call)) return false
+        if (!isInFlight(call)) return false
         const { coordinator, partition } = call.request
         const known = state.metadata[coordinator]?.partitions[partition]
         if (isOriginal(partition, known)) return known?.leader === null && skipsOfflinePartitions(rules)
         return !confirmsDeletion(rules) || seemsDeleted(state, partition, "all")
       },
-      effect: (draft, { call }) => answer(transactions, draft, call, success),
+      effect: (draft, { call }) => respond(transactions, draft, call, success),
     }),
     // The producer finds no leader until delivery.timeout.ms has passed. An `application` would try again forever, so it just waits.
-    action<Replicated, One>("MissDeletedTopic", {
+    action<ReplicatedTxnState, Choice>("MissDeletedTopic", {
       kind: "protocol",
       cites: ["transactions.unknown-partition"],
       choices:
@@ -55,17 +59,17 @@ export function deletedTopicActions(
           : [],
       guard(state, { call: name }) {
         const call = callOf(state, name, "Produce")
-        return isOnItsWay(call) && seemsDeleted(state, call.request.partition, "running")
+        return isInFlight(call) && seemsDeleted(state, call.request.partition, "running")
       },
-      effect: (draft, { call }) => answer(transactions, draft, call, { error: "UNKNOWN_TOPIC_OR_PARTITION" }),
+      effect: (draft, { call }) => respond(transactions, draft, call, { error: "UNKNOWN_TOPIC_OR_PARTITION" }),
     }),
   ]
 }
 
 /** Only a cluster with ZooKeeper has this choice, because a KRaft broker has all metadata before it leads. */
-const confirmsDeletion = (rules: Rules & { readonly unknownPartition?: string }): boolean =>
+const confirmsDeletion = (rules: TransactionRules & { readonly unknownPartition?: string }): boolean =>
   rules.unknownPartition === "confirmed"
 
 /** Only a cluster with KRaft has this choice (KAFKA-20734). With ZooKeeper the coordinator waits. */
-const skipsOfflinePartitions = (rules: Rules & { readonly offlinePartition?: string }): boolean =>
+const skipsOfflinePartitions = (rules: TransactionRules & { readonly offlinePartition?: string }): boolean =>
   rules.offlinePartition === "skipped"

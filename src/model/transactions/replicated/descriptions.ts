@@ -1,13 +1,13 @@
 import type { Happening, Story, Summary, Where } from "../../../engine/index.ts"
 import type { Replica } from "../../broker/index.ts"
 import { type ActionDescriptions, combineTimelines, describeAction } from "../../story-parts.ts"
-import { transactionStory } from "../descriptions/index.ts"
-import { coordinatorName, entryText } from "../descriptions/names.ts"
-import { type Content, transactionLog } from "../entries.ts"
-import type { Transactions } from "../transactions.ts"
-import type { Replicated } from "./logs.ts"
+import { createTransactionTimeline } from "../descriptions/index.ts"
+import { coordinatorName, formatEntry } from "../descriptions/names.ts"
+import { type TxnLogContent, transactionLog } from "../entries.ts"
+import type { TransactionSetup } from "../transactions.ts"
+import type { ReplicatedTxnState } from "./logs.ts"
 
-const deeds: ActionDescriptions = {
+const actionDescriptions: ActionDescriptions = {
   SkipUnknownPartition: [
     "{coordinator}",
     "finds no leader of {partition} in its metadata, assumes that it was deleted, and drops the marker",
@@ -21,18 +21,21 @@ const isOfTransactions = (where: Where): boolean =>
   ("offset" in where && ("what" in where || !("partition" in where)))
 
 /** The timeline of a cluster with that of its transactions. If they violate a property, the brokers' columns show the coordinator's log. */
-export function storyOnReplicas(transactions: Transactions, cluster: Story<Replicated>): Story<Replicated> {
-  const own = transactionStory(transactions)
+export function createReplicatedTimeline(
+  transactions: TransactionSetup,
+  cluster: Story<ReplicatedTxnState>,
+): Story<ReplicatedTxnState> {
+  const own = createTransactionTimeline(transactions)
   const ofBrokers = (where: Where): Where => (isOfTransactions(where) ? {} : where)
   // The first columns have room even in a narrow table.
   const partitions = (columns: Summary = {}): Summary =>
     Object.fromEntries(Object.entries(columns).filter(([name]) => transactions.dataPartitions.includes(name)))
-  return combineTimelines<Replicated>(
+  return combineTimelines<ReplicatedTxnState>(
     {
       happenings(before, _after, { action, choice }) {
         const request = before.calls[String((choice as Where).call)]?.request
         const coordinator = request?.kind === "WriteTxnMarkers" ? coordinatorName(request.coordinator) : "a coordinator"
-        return describeAction(deeds, {
+        return describeAction(actionDescriptions, {
           action,
           choice: { partition: "a partition", producer: 1, ...request, coordinator },
         })
@@ -44,20 +47,20 @@ export function storyOnReplicas(transactions: Transactions, cluster: Story<Repli
         isOfTransactions(where)
           ? {
               ...partitions(own.summary?.(state, where)),
-              ...cluster.summary(labelled(state, 1), { partition: transactionLog }),
+              ...cluster.summary(labelEntries(state, 1), { partition: transactionLog }),
               ...own.summary?.(state, where),
               coordinator: "",
             }
-          : cluster.summary(labelled(state), where),
+          : cluster.summary(labelEntries(state), where),
       happenings: (before, after, step, where) =>
         cluster
-          .happenings(labelled(before), labelled(after), step, ofBrokers(where))
+          .happenings(labelEntries(before), labelEntries(after), step, ofBrokers(where))
           .filter(({ does }) => !/^appends (?!r\d)/.test(does))
           .map((one) => (isOfTransactions(where) && isRoutine(one) ? { ...one, isMinor: true } : one)),
       messages: (state, where) => cluster.messages?.(state, ofBrokers(where)) ?? [],
       place: (...given) => cluster.place?.(...given),
       reasons: (state, where, ...rest) =>
-        isOfTransactions(where) ? [] : (cluster.reasons?.(labelled(state), where, ...rest) ?? []),
+        isOfTransactions(where) ? [] : (cluster.reasons?.(labelEntries(state), where, ...rest) ?? []),
       legend: `coordinator 1: the one on broker 1. r1: a record outside transactions. leads: acts as the leader. Beside a broker, e1 is its leader epoch. If a transaction property is violated, the brokers, the leader and the ISR are those of ${transactionLog}, and each broker shows its last record.`,
     },
   )
@@ -70,14 +73,14 @@ const isRoutine = ({ does }: Happening): boolean =>
 const withLabels = new WeakMap<Replica, Replica>()
 
 /** A state whose entries have the names that the timeline of brokers uses. With `last`, each log shows only so many. */
-function labelled(state: Replicated, last?: number): Replicated {
+function labelEntries(state: ReplicatedTxnState, last?: number): ReplicatedTxnState {
   const replicas = Object.entries(state.replicas).map(([name, replica]) => {
     if (replica === null) return [name, null]
     // The timeline of brokers compares replicas by identity.
     const named = withLabels.get(replica) ?? {
       ...replica,
       log: replica.log.map((entry) =>
-        entry?.content ? { ...entry, label: entryText(entry.content as Content) } : entry,
+        entry?.content ? { ...entry, label: formatEntry(entry.content as TxnLogContent) } : entry,
       ),
     }
     withLabels.set(replica, named)

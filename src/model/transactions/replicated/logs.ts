@@ -19,13 +19,13 @@ import { appendContent, hasTooFewInSync } from "../../broker/replica/append.ts"
 import { ignoresMinInsyncReplicas } from "../../broker/replica/leader.variants.ts"
 import { buildLeaderInput } from "../../broker/replica/leader-input.ts"
 import { connected } from "../../network/channels.ts"
-import { type Content, isWritten } from "../entries.ts"
-import type { Logs } from "../logs.ts"
-import type { Transactional } from "../state.ts"
+import { isWritten, type TxnLogContent } from "../entries.ts"
+import type { TransactionLogs } from "../logs.ts"
+import type { TransactionalState } from "../state.ts"
 import { logOf } from "./support.ts"
 
 /** Brokers with their replicas, and transactions on top of them. */
-export type Replicated = DataPlane & Transactional
+export type ReplicatedTxnState = DataPlane & TransactionalState
 
 /** Whether something is about the topic that a partition had at the start. Transactions use no later topic of the same name. */
 type IsOriginal = (partition: PartitionName, found: { readonly topicId: number } | null | undefined) => boolean
@@ -36,7 +36,7 @@ export function originalTopics(kafka: Kafka): IsOriginal {
 }
 
 /** The number by which the properties of replication tell records apart. Those of plain clients are above 0. */
-const numberOf = (content: Content): number =>
+const numberOf = (content: TxnLogContent): number =>
   isWritten(content) && content.kind === "record" ? -content.transaction : 0
 
 function leadershipIn({ partitions, brokers }: StoredMetadata, partition: PartitionName): string {
@@ -50,19 +50,19 @@ export function replicaLogs<S extends DataPlane>(
   metadataOf: (state: S) => StoredMetadata,
   isOriginal = originalTopics(kafka),
   startOf?: () => S,
-): Logs {
+): TransactionLogs {
   let atStart: StoredMetadata | undefined
   const assigned = new Map(
     initialTopics(kafka).flatMap(({ topic, assignment }) =>
       assignment.map((replicas, index) => [partitionName(topic, index), replicas]),
     ),
   )
-  const leading = (state: Visible<Replicated>, broker: BrokerId, partition: PartitionName): Replica | null => {
+  const leading = (state: Visible<ReplicatedTxnState>, broker: BrokerId, partition: PartitionName): Replica | null => {
     const replica = state.replicas[replicaName(broker, partition)]
     return replica?.leadership && isOriginal(partition, replica) && isServing(state, broker) ? replica : null
   }
   function acknowledges(
-    state: Visible<Replicated>,
+    state: Visible<ReplicatedTxnState>,
     broker: BrokerId,
     partition: PartitionName,
     offset: number,
@@ -78,16 +78,16 @@ export function replicaLogs<S extends DataPlane>(
   return {
     brokers: kafka.brokers,
     ...(kafka.replacedRules.acknowledge && { acknowledges }),
-    leader(state: Visible<Replicated>, broker, partition) {
+    leader(state: Visible<ReplicatedTxnState>, broker, partition) {
       const replica = leading(state, broker, partition)
       return replica && logOf(replica)
     },
-    isLatest(state: Visible<Replicated>, broker, partition) {
+    isLatest(state: Visible<ReplicatedTxnState>, broker, partition) {
       const replica = leading(state, broker, partition)
       const stored = replica && metadataOf(state as unknown as S).partitions.find((one) => one.partition === partition)
       return stored?.leader === broker && stored.leaderEpoch === replica?.leaderEpoch && isOriginal(partition, stored)
     },
-    takesWrites(state: Visible<Replicated>, broker, partition) {
+    takesWrites(state: Visible<ReplicatedTxnState>, broker, partition) {
       const isr = leading(state, broker, partition)?.leadership?.isr
       return isr !== undefined && !hasTooFewInSync(kafka, state, broker, partition, "all", isr.length)
     },
@@ -95,7 +95,7 @@ export function replicaLogs<S extends DataPlane>(
       const topic = metadataOf(state as unknown as S).topics[topicOf(partition)]
       return topic?.isBeingDeleted === true || !isOriginal(partition, topic)
     },
-    isGone: (state: Visible<Replicated>, broker, partition) =>
+    isGone: (state: Visible<ReplicatedTxnState>, broker, partition) =>
       [
         metadataOf(state as unknown as S).topics[topicOf(partition)],
         state.metadata[broker]?.partitions[partition],
@@ -106,21 +106,21 @@ export function replicaLogs<S extends DataPlane>(
       atStart ??= metadataOf(startOf())
       return leadershipIn(atStart, partition) === leadershipIn(metadataOf(state as unknown as S), partition)
     },
-    mayHaveMoved: (state: Visible<Replicated>, partition) =>
+    mayHaveMoved: (state: Visible<ReplicatedTxnState>, partition) =>
       kafka.brokers.some(
         (broker) =>
           isServing(state, broker) &&
           state.replicas[replicaName(broker, partition)] === null &&
           assigned.get(partition)?.includes(broker),
       ),
-    append: (draft: Draft<Replicated>, broker, partition, batch) =>
+    append: (draft: Draft<ReplicatedTxnState>, broker, partition, batch) =>
       appendContent(
         kafka,
         draft,
         { broker, partition },
         batch.map((content) => ({ value: numberOf(content), content })),
       ),
-    connects: (state: Visible<Replicated>, from, to) =>
+    connects: (state: Visible<ReplicatedTxnState>, from, to) =>
       from === to ? isServing(state, from) : connected(state.links, brokerProcess(from), brokerProcess(to)),
   }
 }

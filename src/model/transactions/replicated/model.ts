@@ -7,21 +7,21 @@ import { replicationActions } from "../../broker/actions/replication/index.ts"
 import { type DataPlane, initialTopics, type Kafka, partitionName, type StoredMetadata } from "../../broker/index.ts"
 import { toBudgets } from "../../budgets.ts"
 import { inFixedOrder } from "../../schedule.ts"
-import type { Rules } from "../config.ts"
+import type { TransactionRules } from "../config.ts"
 import { noTransactionHistory } from "../history.ts"
 import {
-  beforeTransactions,
+  initialTransactionState,
   promptActions,
   transactionActions,
   transactionComponents,
   withFirstProducers,
 } from "../layer.ts"
 import { forgetEndedLeaderships } from "../resignations.ts"
-import { type Transactions, transactionsFrom } from "../transactions.ts"
+import { createTransactionSetup, type TransactionSetup } from "../transactions.ts"
 import type { ReplicatedConfig } from "./config.ts"
 import { deletedTopicActions } from "./deleted-topics.ts"
-import { storyOnReplicas } from "./descriptions.ts"
-import { originalTopics, type Replicated, replicaLogs } from "./logs.ts"
+import { createReplicatedTimeline } from "./descriptions.ts"
+import { originalTopics, type ReplicatedTxnState, replicaLogs } from "./logs.ts"
 
 /** What is handled at once, for each value of `prompt` that transactions add. */
 export const promptInTransactions = {
@@ -35,16 +35,16 @@ const dataPartitionsMax = 4
 /** The transactions of a cluster whose controller keeps the metadata that `metadataOf` finds. */
 export function replicatedTransactions<S extends DataPlane>(
   kafka: Kafka,
-  rules: Rules,
+  rules: TransactionRules,
   budgets: ReplicatedConfig["budgets"],
   metadataOf: (state: S) => StoredMetadata,
   startOf: () => S,
-): Transactions {
+): TransactionSetup {
   const dataPartitions = initialTopics(kafka)
     .filter(({ topic }) => kafka.userTopics.includes(topic))
     .flatMap(({ topic, assignment }) => assignment.map((_, index) => partitionName(topic, index)))
     .slice(0, dataPartitionsMax)
-  return transactionsFrom(
+  return createTransactionSetup(
     rules,
     replicaLogs(kafka, metadataOf, originalTopics(kafka), startOf),
     dataPartitions,
@@ -56,23 +56,23 @@ export function replicatedTransactions<S extends DataPlane>(
 export function withTransactions<S extends DataPlane>(
   cluster: Model<S>,
   kafka: Kafka,
-  transactions: Transactions | null,
+  transactions: TransactionSetup | null,
 ): Model<S> {
   if (transactions === null) return cluster
-  const { initial, actions, components, story, ...rest } = cluster as unknown as Model<Replicated>
+  const { initial, actions, components, story, ...rest } = cluster as unknown as Model<ReplicatedTxnState>
   const cold = {
     ...initial,
-    ...beforeTransactions(transactions),
+    ...initialTransactionState(transactions),
     history: { ...initial.history, ...noTransactionHistory },
   }
   const own = [
-    ...(transactionActions(transactions) as readonly Action<Replicated>[]),
+    ...(transactionActions(transactions) as readonly Action<ReplicatedTxnState>[]),
     ...deletedTopicActions(transactions, kafka),
   ]
-  const model: Model<Replicated> = {
+  const model: Model<ReplicatedTxnState> = {
     ...rest,
     components: { ...components, ...transactionComponents },
-    ...(story && { story: storyOnReplicas(transactions, story) }),
+    ...(story && { story: createReplicatedTimeline(transactions, story) }),
     initial: withFirstProducers(transactions, cold, []),
     actions: [...withResignations(transactions, kafka, actions), ...inFixedOrder(own, [])],
   }
@@ -87,18 +87,18 @@ export const beforeInput = <S extends object>(model: Model<S>): Model<S> => ({
 
 /** Any step can end a leadership, except those of clients, fetches and checkpoints. */
 function withResignations(
-  transactions: Transactions,
+  transactions: TransactionSetup,
   kafka: Kafka,
-  actions: readonly Action<Replicated>[],
-): readonly Action<Replicated>[] {
+  actions: readonly Action<ReplicatedTxnState>[],
+): readonly Action<ReplicatedTxnState>[] {
   const harmless = [...clientActions(kafka), ...replicationActions(kafka), ...checkpointActions(kafka)]
-  const forget = (draft: Draft<Replicated>): void => forgetEndedLeaderships(transactions, draft)
+  const forget = (draft: Draft<ReplicatedTxnState>): void => forgetEndedLeaderships(transactions, draft)
   return actions.map((one) =>
     harmless.some(({ name }) => name === one.name)
       ? one
       : {
           ...one,
-          effect: inStages<Replicated, unknown>((stages, choice) => {
+          effect: inStages<ReplicatedTxnState, unknown>((stages, choice) => {
             stages.change(one.effect, choice)
             stages.change(forget, null)
           }),

@@ -3,14 +3,14 @@ import { systems } from "../../../../properties/systems.ts"
 import { always, explore, type Model, sometimes } from "../../../engine/index.ts"
 import type { System } from "../../../formats/spec/system.ts"
 import { transactionLog } from "../entries.ts"
-import type { Replicated } from "./logs.ts"
+import type { ReplicatedTxnState } from "./logs.ts"
 
-const leads = (state: Replicated, broker: number | string, partition: string, epoch: number) => {
+const leads = (state: ReplicatedTxnState, broker: number | string, partition: string, epoch: number) => {
   const replica = state.replicas[`${broker}/${partition}`]
   return replica?.leadership != null && replica.leaderEpoch === epoch
 }
 
-const onlyLeadersRemember = always<Replicated>({
+const onlyLeadersRemember = always<ReplicatedTxnState>({
   name: "only-leaders-remember",
   says: "A coordinator's memory and a request at a leader last only as long as that leadership",
   broken(state) {
@@ -24,7 +24,7 @@ const onlyLeadersRemember = always<Replicated>({
   },
 })
 
-const resignsWhileRunning = sometimes<Replicated>({
+const resignsWhileRunning = sometimes<ReplicatedTxnState>({
   name: "a-running-coordinator-resigns",
   says: "A coordinator resigns, and its broker goes on running",
   reached: (before, after) =>
@@ -44,7 +44,10 @@ test.each([
   })
   const options = { runs: 25, depth: 60, seed: 1 }
   expect(
-    explore(system.model(config) as unknown as Model<Replicated>, [onlyLeadersRemember, resignsWhileRunning], options)
-      .verdict,
+    explore(
+      system.model(config) as unknown as Model<ReplicatedTxnState>,
+      [onlyLeadersRemember, resignsWhileRunning],
+      options,
+    ).verdict,
   ).toBe("passed")
 })

@@ -1,6 +1,6 @@
 import type { TransactionSupport } from "../../broker/config.ts"
 import type { Replica } from "../../broker/index.ts"
-import type { Entries } from "../entries.ts"
+import type { TxnLogEntries } from "../entries.ts"
 import type { LeaderLog } from "../logs.ts"
 import { fetchEnd, visibleWrites } from "../partition/stable-offset.ts"
 import type { ReplicatedConfig } from "./config.ts"
@@ -14,7 +14,7 @@ export const logOf = (replica: Replica): LeaderLog => ({
     return replica.highWatermark
   },
   get entries() {
-    return replica.log as Entries
+    return replica.log as TxnLogEntries
   },
 })
 

@@ -6,7 +6,7 @@ import { clientActions } from "../../broker/actions/clients/index.ts"
 import { withReplacedBrokers } from "../../broker/actions/clients/replaced-brokers.ts"
 import { replicationActions } from "../../broker/actions/replication/index.ts"
 import { type Budgets, withFollowUpSteps } from "../../budgets.ts"
-import type { Ensemble } from "../../zookeeper/index.ts"
+import type { EnsembleSetup } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { zooKeeperClientActions } from "../zookeeper-client/actions.ts"
@@ -26,7 +26,7 @@ import { beginLogCreation } from "./controller/slow-log-creation.ts"
 import { deleteControllerNode } from "./operator.ts"
 
 /** Everything that can happen to brokers and clients. */
-export const kafkaActions = (kafka: ZkKafka, ensemble: Ensemble, budgets: Budgets): Action<ClusterState>[] => [
+export const kafkaActions = (kafka: ZkKafka, ensemble: EnsembleSetup, budgets: Budgets): Action<ClusterState>[] => [
   ...checkpointActions(kafka),
   ...zooKeeperClientActions(kafka, ensemble),
   ...controlRequestActions(kafka),

@@ -1,10 +1,10 @@
 import { type Action, action } from "../../../engine/model.ts"
-import { type Ensemble, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
+import { type EnsembleSetup, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
 /** An operator deletes /controller directly in ZooKeeper, so that another controller is elected. */
-export const deleteControllerNode = (ensemble: Ensemble): Action<ClusterState> =>
+export const deleteControllerNode = (ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, Record<string, never>>("DeleteControllerNode", {
     kind: "fault",
     spends: "controllerMoves",

@@ -4,7 +4,7 @@ import { brokerProcess, topicOf } from "../../broker/names.ts"
 import { type AlterPartitionResult, isSameIsr } from "../../broker/replica/isr-change.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
 import { send } from "../../network/channels.ts"
-import type { Result } from "../../zookeeper/index.ts"
+import type { ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -138,7 +138,7 @@ export function handleAlterPartitionWrite(
   draft: Draft<ClusterState>,
   me: BrokerId,
   request: ReceivedAlterPartition,
-  [result]: readonly Result[],
+  [result]: readonly ZkResult[],
 ): "done" | "goesOn" {
   const controller = draft.controllers[me]
   if (!controller) return "done"
@@ -202,7 +202,7 @@ export function handleAlterPartitionRead(
   draft: Draft<ClusterState>,
   me: BrokerId,
   request: ReceivedAlterPartition,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): "done" | "goesOn" {
   const controller = draft.controllers[me]
   if (!controller) return "done"

@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import type { Operation, Result } from "../../zookeeper/index.ts"
+import type { ZkOperation, ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -36,7 +36,7 @@ export function handleControllerLookup(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   const [controller, , epoch] = results
   if (!epoch?.ok || epoch.version === undefined) return
@@ -64,7 +64,7 @@ function handleOtherController(kafka: ZkKafka, draft: Draft<ClusterState>, me: B
  */
 function standForElection(draft: Draft<ClusterState>, me: BrokerId, epoch: number, version: number): void {
   delete draft.brokers[me]?.resignedIn
-  const operations: Operation[] = [
+  const operations: ZkOperation[] = [
     {
       op: "multi",
       operations: [
@@ -81,7 +81,7 @@ export function handleElectionResult(
   draft: Draft<ClusterState>,
   me: BrokerId,
   epoch: number,
-  [result]: readonly Result[],
+  [result]: readonly ZkResult[],
 ): void {
   const version = result?.ok ? result.results?.[1] : undefined
   if (version?.ok && version.version !== undefined) becomeController(kafka, draft, me, epoch, version.version)

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { BrokerId } from "../../broker/state.ts"
-import type { Result } from "../../zookeeper/index.ts"
+import type { ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -32,7 +32,7 @@ export function handleControllerEpoch(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  [epoch]: readonly Result[],
+  [epoch]: readonly ZkResult[],
 ): void {
   const controller = draft.controllers[me]
   if (!controller || !epoch?.ok || epoch.version === undefined || controller.epochVersion === epoch.version) return

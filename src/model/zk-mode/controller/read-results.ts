@@ -1,18 +1,18 @@
 import type { Draft } from "immer"
 import { indexOf, topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
-import type { Result, Success } from "../../zookeeper/index.ts"
+import type { ZkResult, ZkSuccess } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { KnownTopic, StoredPartition, StoredTopic, ZkController } from "./state.ts"
 
 /** The nodes that a batch of reads has found, by path. Lists of children are under the path with a slash at the end. */
-export type ReadResults = ReadonlyMap<string, Success>
+export type ReadResults = ReadonlyMap<string, ZkSuccess>
 
-export const readResults = (results: readonly Result[]): ReadResults =>
+export const readResults = (results: readonly ZkResult[]): ReadResults =>
   new Map(results.flatMap((result) => (result.ok && result.path !== undefined ? [[key(result), result] as const] : [])))
 
-const key = (result: Success): string => (result.children === undefined ? `${result.path}` : `${result.path}/`)
+const key = (result: ZkSuccess): string => (result.children === undefined ? `${result.path}` : `${result.path}/`)
 
 /** The names of a node's children. */
 export const childrenIn = (found: ReadResults, path: string): readonly string[] => found.get(`${path}/`)?.children ?? []

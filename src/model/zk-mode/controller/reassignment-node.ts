@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import type { WatchEvent } from "../../zookeeper/index.ts"
+import type { ZkWatchEvent } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -20,7 +20,7 @@ export function handleRequestsEvent(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  type: WatchEvent["type"],
+  type: ZkWatchEvent["type"],
 ): void {
   if (type === "NodeCreated" || (type === "NodeDataChanged" && kafka.behaviour.addedReassignment === "started"))
     enqueue(kafka, draft, me, "requestedReassignments")

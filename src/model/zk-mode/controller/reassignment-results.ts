@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { targetReplicas } from "../../broker/decisions/reassignment.ts"
 import { topicOf } from "../../broker/names.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { Result } from "../../zookeeper/index.ts"
+import type { ZkResult } from "../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { sendPartitionStates } from "./announcements.ts"
@@ -24,7 +24,7 @@ export function handleAssignmentWrite(
   draft: Draft<ClusterState>,
   me: BrokerId,
   { partition, assignment, to }: Extract<ControllerTask, { kind: "assigning" }>,
-  [result]: readonly Result[],
+  [result]: readonly ZkResult[],
 ): void {
   const controller = draft.controllers[me]
   const topic = controller?.topics[topicOf(partition)]
@@ -73,7 +73,7 @@ export function handleReassignmentWrite(
   draft: Draft<ClusterState>,
   me: BrokerId,
   { transition, to }: Extract<ControllerTask, { kind: "reassigning" }>,
-  [result]: readonly Result[],
+  [result]: readonly ZkResult[],
 ): boolean {
   const controller = draft.controllers[me]
   if (!controller || !result?.ok) return false

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import type { Result } from "../../zookeeper/index.ts"
+import type { ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
 import { handleAlterPartitionRead, handleAlterPartitionWrite, handleEpochCheck } from "./alter-partition.ts"
@@ -29,7 +29,7 @@ export function handleTaskResult(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   me: BrokerId,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): boolean {
   const task = draft.controllers[me]?.task
   if (!task || results.some((result) => !result.ok && result.error === "SessionExpired")) return true
@@ -66,7 +66,7 @@ export function handleTaskResult(
 }
 
 /** Whether a write failed because the controller epoch, which every write checks first, has changed. */
-const isFenced = (result: Result): boolean => !result.ok && result.index === 0 && result.error === "BadVersion"
+const isFenced = (result: ZkResult): boolean => !result.ok && result.index === 0 && result.error === "BadVersion"
 
 /**
  * A reassignment continues from the state that is stored now. If another process has written the state, the controller
@@ -77,7 +77,7 @@ function handleReassignmentResult(
   draft: Draft<ClusterState>,
   me: BrokerId,
   task: Extract<ControllerTask, { kind: "assigning" | "reassigning" }>,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   if (task.kind === "assigning") handleAssignmentWrite(kafka, draft, me, task, results)
   else if (!handleReassignmentWrite(kafka, draft, me, task, results)) {
@@ -97,7 +97,7 @@ function handleStateWrites(
   draft: Draft<ClusterState>,
   me: BrokerId,
   transitions: readonly Draft<PartitionTransition>[],
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   const controller = draft.controllers[me]
   if (!controller) return

@@ -1,6 +1,6 @@
 import { indexOf, partitionName, topicOf } from "../../broker/names.ts"
 import type { PartitionName, TopicName } from "../../broker/state.ts"
-import type { Operation, Write } from "../../zookeeper/index.ts"
+import type { ZkOperation, ZkWrite } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import { withAssignment } from "./assignments.ts"
@@ -14,7 +14,11 @@ import type {
 } from "./state.ts"
 
 /** The operations that a task sends to ZooKeeper. */
-export function buildOperations(kafka: ZkKafka, controller: ZkController, task: ControllerTask): readonly Operation[] {
+export function buildOperations(
+  kafka: ZkKafka,
+  controller: ZkController,
+  task: ControllerTask,
+): readonly ZkOperation[] {
   if (task.kind === "reading") return buildReads(kafka, task.event, task.partitions)
   if (task.kind === "writing")
     return task.transitions.map((transition) => fenceWrites(kafka, controller, stateWrites(transition)))
@@ -34,12 +38,12 @@ export function buildOperations(kafka: ZkKafka, controller: ZkController, task: 
  * Writes of the controller succeed together or not at all, and only if no other controller has been elected since
  * (KAFKA-6082).
  */
-function fenceWrites(kafka: ZkKafka, controller: ZkController, writes: readonly Write[]): Operation {
-  const fence: Write = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
+function fenceWrites(kafka: ZkKafka, controller: ZkController, writes: readonly ZkWrite[]): ZkOperation {
+  const fence: ZkWrite = { op: "check", path: paths.controllerEpoch, version: controller.epochVersion }
   return { op: "multi", operations: writesUnfenced(kafka) ? writes : [fence, ...writes] }
 }
 
-function stateWrites({ partition, next, expected }: PartitionTransition): Write[] {
+function stateWrites({ partition, next, expected }: PartitionTransition): ZkWrite[] {
   const data = { ...next, isr: [...next.isr] }
   if (expected !== null) return [{ op: "setData", path: paths.state(partition), data, version: expected }]
   return [
@@ -49,7 +53,7 @@ function stateWrites({ partition, next, expected }: PartitionTransition): Write[
 }
 
 /** Overwrites the assignment of a topic with the one that the controller knows. */
-function topicRestoration(controller: ZkController, topic: TopicName): Write[] {
+function topicRestoration(controller: ZkController, topic: TopicName): ZkWrite[] {
   const known = controller.topics[topic]
   if (known === undefined) return []
   const { version: _, ...node } = known
@@ -63,7 +67,7 @@ function topicRestoration(controller: ZkController, topic: TopicName): Write[] {
 function assignmentWrites(
   controller: ZkController,
   { partition, assignment }: Extract<ControllerTask, { kind: "assigning" }>,
-): Write[] {
+): ZkWrite[] {
   const topic = controller.topics[topicOf(partition)]
   if (!topic) return []
   const data = withAssignment(topic, indexOf(partition), assignment)
@@ -71,13 +75,13 @@ function assignmentWrites(
 }
 
 /** Stores the remaining requests for reassignments, whatever a tool has written since the controller read them. */
-const requestsWrite = (remaining: ReassignmentTargets): Write =>
+const requestsWrite = (remaining: ReassignmentTargets): ZkWrite =>
   Object.keys(remaining).length === 0
     ? { op: "delete", path: paths.reassignments, version: -1 }
     : { op: "setData", path: paths.reassignments, data: remaining, version: -1 }
 
 /** Stores a new ISR, conditional on the version that the leader knows. */
-function isrWrite({ epoch }: ZkController, { broker, partition, change }: ReceivedAlterPartition): Write {
+function isrWrite({ epoch }: ZkController, { broker, partition, change }: ReceivedAlterPartition): ZkWrite {
   const { leaderEpoch, partitionEpoch, isr } = change
   const data = { leader: broker, leaderEpoch, isr: [...isr], controllerEpoch: epoch }
   return { op: "setData", path: paths.state(partition), data, version: partitionEpoch }
@@ -88,8 +92,8 @@ function isrWrite({ epoch }: ZkController, { broker, partition, change }: Receiv
  * stores the ISR. The controller's own comparison is not enough, because it learns of restarts late. These checks come after the
  * write, so that a repeated write fails by its version.
  */
-function memberChecks({ states }: ZkController, { partition, change }: ReceivedAlterPartition): Write[] {
-  return change.isr.flatMap((member): Write[] => {
+function memberChecks({ states }: ZkController, { partition, change }: ReceivedAlterPartition): ZkWrite[] {
+  return change.isr.flatMap((member): ZkWrite[] => {
     const czxid = change.brokerEpochs?.[member]
     if (czxid === undefined || states[partition]?.isr.includes(member)) return []
     return [{ op: "check", path: paths.brokerId(member), version: -1, czxid }]
@@ -100,7 +104,7 @@ function memberChecks({ states }: ZkController, { partition, change }: ReceivedA
  * Removes a topic, its configuration, and the request to delete it. The removal is recursive (KafkaZkClient.deleteTopicZNode),
  * so it includes states that the controller has created without knowing it.
  */
-function topicRemoval(controller: ZkController, topic: TopicName): Write[] {
+function topicRemoval(controller: ZkController, topic: TopicName): ZkWrite[] {
   const assignment = controller.topics[topic]?.assignment ?? []
   const partitions = assignment
     .map((_, index) => partitionName(topic, index))
@@ -114,23 +118,23 @@ function topicRemoval(controller: ZkController, topic: TopicName): Write[] {
 }
 
 /** What the controller reads for an event. Each read also sets a watch, so that no later change is missed. */
-function buildReads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): Operation[] {
-  const brokers: Operation[] = [
+function buildReads(kafka: ZkKafka, event: ControllerEvent, partitions: readonly PartitionName[]): ZkOperation[] {
+  const brokers: ZkOperation[] = [
     { op: "getChildren", path: paths.brokerIds, watch: true },
-    ...kafka.brokers.map((broker): Operation => ({ op: "getData", path: paths.brokerId(broker) })),
+    ...kafka.brokers.map((broker): ZkOperation => ({ op: "getData", path: paths.brokerId(broker) })),
   ]
-  const topics: Operation[] = [
+  const topics: ZkOperation[] = [
     { op: "getChildren", path: paths.topics, watch: true },
-    ...kafka.topics.map((topic): Operation => ({ op: "getData", path: paths.topic(topic), watch: true })),
+    ...kafka.topics.map((topic): ZkOperation => ({ op: "getData", path: paths.topic(topic), watch: true })),
   ]
-  const states = partitions.map((partition): Operation => ({ op: "getData", path: paths.state(partition) }))
-  const isrChanges: Operation[] = [{ op: "getChildren", path: paths.isrChanges, watch: true }]
-  const deletions: Operation[] = [{ op: "getChildren", path: paths.deletions, watch: true }]
+  const states = partitions.map((partition): ZkOperation => ({ op: "getData", path: paths.state(partition) }))
+  const isrChanges: ZkOperation[] = [{ op: "getChildren", path: paths.isrChanges, watch: true }]
+  const deletions: ZkOperation[] = [{ op: "getChildren", path: paths.deletions, watch: true }]
   const settings = kafka.behaviour.altersUncleanElection
-    ? kafka.topics.map((topic): Operation => ({ op: "getData", path: paths.topicConfig(topic) }))
+    ? kafka.topics.map((topic): ZkOperation => ({ op: "getData", path: paths.topicConfig(topic) }))
     : []
-  const requests: Operation = { op: "getData", path: paths.reassignments }
-  const watchedRequests: Operation[] = kafka.behaviour.reassignsThroughZooKeeper
+  const requests: ZkOperation = { op: "getData", path: paths.reassignments }
+  const watchedRequests: ZkOperation[] = kafka.behaviour.reassignsThroughZooKeeper
     ? [{ op: "exists", path: paths.reassignments, watch: true }, requests]
     : []
   switch (event) {

@@ -3,7 +3,7 @@ import { fillViolationTemplate } from "../../broker/descriptions/places.ts"
 import { withReplacedProcesses } from "../../broker/descriptions/replaced.ts"
 import { createKafkaTimeline, kafkaStepDescriptions } from "../../broker/index.ts"
 import { combineTimelines, describeAction } from "../../story-parts.ts"
-import { ensembleStory } from "../../zookeeper/index.ts"
+import { createEnsembleTimeline } from "../../zookeeper/index.ts"
 import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 import { describeControlMessages, describeControlRequests } from "./control-messages.ts"
@@ -13,8 +13,8 @@ import { explainStuckController } from "./stuck-controller.ts"
 import { actionDescriptions, violationTemplates } from "./words.ts"
 
 const called = "ZooKeeper"
-const whole = ensembleStory({ called, detail: "transactions" })
-const roles = ensembleStory({ called, detail: "roles" })
+const whole = createEnsembleTimeline({ serverLabel: called, detail: "transactions" })
+const roles = createEnsembleTimeline({ serverLabel: called, detail: "roles" })
 
 const brokers = combineTimelines<ClusterState>(
   kafkaStepDescriptions,

@@ -6,7 +6,7 @@ import { isUp } from "../../broker/liveness.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import { linkName } from "../../network/state.ts"
 import { selectWhere } from "../../story-parts.ts"
-import { authoritativeTree, type Operation, serverProcess } from "../../zookeeper/index.ts"
+import { authoritativeTree, serverProcess, type ZkOperation } from "../../zookeeper/index.ts"
 import type { StoredPartition } from "../controller/state.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -20,7 +20,7 @@ export const describeSessionMessages = ({ zkChannels }: ClusterState): readonly 
     return content === "" ? undefined : { ...between, name: "write", content }
   })
 
-function formatWrite(operation: Operation): readonly string[] {
+function formatWrite(operation: ZkOperation): readonly string[] {
   if (operation.op === "multi") return operation.operations.flatMap(formatWrite)
   if (operation.op === "delete") return [`delete ${operation.path}`]
   if (operation.op !== "create" && operation.op !== "setData") return []

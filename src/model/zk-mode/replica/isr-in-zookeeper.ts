@@ -3,7 +3,7 @@ import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { isSameIsr } from "../../broker/replica/isr-change.ts"
 import type { BrokerId, PartitionName } from "../../broker/state.ts"
-import { type Result, request } from "../../zookeeper/index.ts"
+import { request, type ZkResult } from "../../zookeeper/index.ts"
 import type { ZkKafka } from "../kafka.ts"
 import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
@@ -49,7 +49,7 @@ export function handleIsrWrite(
   draft: Draft<ClusterState>,
   broker: BrokerId,
   { partition, leaderEpoch }: Extract<ZooKeeperPurpose, { kind: "isrChange" }>,
-  [written, stored]: readonly Result[],
+  [written, stored]: readonly ZkResult[],
 ): void {
   const replica = draft.replicas[replicaName(broker, partition)]
   const leadership = replica?.leadership

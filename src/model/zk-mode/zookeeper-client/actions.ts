@@ -6,13 +6,13 @@ import {
   canConnect,
   connect,
   disconnect,
-  type Ensemble,
+  type EnsembleSetup,
   hasIncoming,
   mustDisconnect,
-  type Result,
   receive,
   servingIds,
-  type WatchEvent,
+  type ZkResult,
+  type ZkWatchEvent,
 } from "../../zookeeper/index.ts"
 import { expandStoredTopic } from "../actions/administration/topic-expansion.ts"
 import {
@@ -40,7 +40,7 @@ import {
 } from "./registration.ts"
 
 /** How brokers use ZooKeeper: they connect to any server, and handle its responses and watch events one at a time. */
-export function zooKeeperClientActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
+export function zooKeeperClientActions(kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] {
   const { brokers } = kafka
   const ids = servingIds(ensemble)
 
@@ -148,7 +148,7 @@ function handleWatchEvent(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   broker: BrokerId,
-  { path, type }: WatchEvent,
+  { path, type }: ZkWatchEvent,
 ): void {
   const ignoresChanges = draft.brokers[broker]?.hasResigned === true
   if (path === paths.controller) lookUpController(kafka, draft, broker)
@@ -171,7 +171,7 @@ function handleResponse(
   draft: Draft<ClusterState>,
   broker: BrokerId,
   purpose: ZooKeeperPurpose,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   switch (purpose.kind) {
     case "register":
@@ -211,7 +211,7 @@ function handleTaskResponse(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   broker: BrokerId,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   if (handleTaskResult(kafka, draft, broker, results)) return
   resign(kafka, draft, broker)

@@ -3,7 +3,13 @@ import { type Action, action } from "../../../engine/model.ts"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { linkName } from "../../network/state.ts"
-import { canRequest, type Ensemble, forgetSession, leaderServer, writeThroughLeader } from "../../zookeeper/index.ts"
+import {
+  canRequest,
+  type EnsembleSetup,
+  forgetSession,
+  leaderServer,
+  writeThroughLeader,
+} from "../../zookeeper/index.ts"
 import { resign } from "../controller/controller-election.ts"
 import type { ZkBehaviour, ZkKafka } from "../kafka.ts"
 import type { ClusterState } from "../state.ts"
@@ -47,7 +53,7 @@ function resignInSession(kafka: ZkKafka, draft: Draft<ClusterState>, id: BrokerI
  * The session of a broker expires while its controller thread waits for a response that never comes. The broker opens a new session
  * only when that thread has let go of the old one, and so never does. A controller continues as if it still were one.
  */
-const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+const failToRenewSession = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, { readonly broker: BrokerId }>("FailToRenewSession", {
     kind: "fault",
     spends: "failedRenewals",
@@ -63,7 +69,7 @@ const failToRenewSession = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterS
   })
 
 /** The session of the controller expires while it sends requests, and it fails to close one of its connections. */
-const failToResign = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+const failToResign = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, { readonly broker: BrokerId }>("FailToResign", {
     kind: "fault",
     spends: "failedResignations",
@@ -88,14 +94,19 @@ const isSending = ({ controlChannels }: Pick<ClusterState, "controlChannels">, f
   ) === true
 
 /** Ends the session of a broker in ZooKeeper and in the broker's client library, which is `closed` if it opens no other. */
-function expire(draft: Draft<ClusterState>, ensemble: Ensemble, broker: BrokerId, phase: "expired" | "closed"): void {
+function expire(
+  draft: Draft<ClusterState>,
+  ensemble: EnsembleSetup,
+  broker: BrokerId,
+  phase: "expired" | "closed",
+): void {
   const process = brokerProcess(broker)
   writeThroughLeader(draft, ensemble, draft.zkClients[process]?.session ?? null, { op: "closeSession" })
   forgetSession(draft, process, phase)
 }
 
 /** Running brokers lose their sessions by a fault that is not ZooKeeper's. */
-export const lostSessionActions = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] =>
+export const lostSessionActions = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] =>
   [failAuthentication, failToRenewSession, failToResign].map((make) => make(kafka, ensemble))
 
 /** From 2.8.0 to 3.0.0 a controller gave up its role, although /controller still named it (KAFKA-13461). */

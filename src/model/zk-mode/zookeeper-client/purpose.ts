@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
 import { brokerProcess } from "../../broker/names.ts"
 import type { BrokerId, PartitionName, TopicName } from "../../broker/state.ts"
-import { canRequest, type Operation, request } from "../../zookeeper/index.ts"
+import { canRequest, request, type ZkOperation } from "../../zookeeper/index.ts"
 import type { ClusterState } from "../state.ts"
 
 /** Why a broker sent a request to ZooKeeper. The broker needs it to handle the response. */
@@ -32,7 +32,7 @@ export function requestIfPossible(
   draft: Draft<ClusterState>,
   me: BrokerId,
   purpose: ZooKeeperPurpose,
-  operations: readonly Operation[],
+  operations: readonly ZkOperation[],
 ): void {
   if (canRequest(draft, brokerProcess(me))) request(draft, brokerProcess(me), operations, purpose)
 }

@@ -3,7 +3,7 @@ import { brokerProcess, replicaName } from "../../broker/names.ts"
 import { advanceHighWatermark } from "../../broker/replica/high-watermark.ts"
 import { commitsAtLowerMinIsr } from "../../broker/replica/leader.variants.ts"
 import type { BrokerId } from "../../broker/state.ts"
-import { type Result, request } from "../../zookeeper/index.ts"
+import { request, type ZkResult } from "../../zookeeper/index.ts"
 import { lookUpController } from "../controller/controller-election.ts"
 import { enqueue, sendTask, startNextEvent } from "../controller/event-queue.ts"
 import type { ZkKafka } from "../kafka.ts"
@@ -76,7 +76,7 @@ export function handleRegistration(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   broker: BrokerId,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   const result = results.at(-1)
   if (result?.ok && result.czxid !== undefined) completeRegistration(kafka, draft, broker, result.czxid)
@@ -112,7 +112,7 @@ export function handleRegistrationOwner(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   broker: BrokerId,
-  [owner]: readonly Result[],
+  [owner]: readonly ZkResult[],
 ): void {
   if (!owner?.ok) register(draft, broker)
   else if (owner.ephemeralOwner === draft.zkClients[brokerProcess(broker)]?.session || adoptsAnyNode(kafka))
@@ -165,7 +165,7 @@ export function handleTopicConfigs(
   kafka: ZkKafka,
   draft: Draft<ClusterState>,
   id: BrokerId,
-  results: readonly Result[],
+  results: readonly ZkResult[],
 ): void {
   const broker = draft.brokers[id]
   if (!broker) return

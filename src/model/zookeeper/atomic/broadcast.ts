@@ -3,12 +3,12 @@ import type { ProcessName } from "../../network/state.ts"
 import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { canCommit, isInTouch } from "../leaders.ts"
 import { hasQuorum } from "../quorums.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
-import { ensembleSize, type Txn, type ZooKeeperDraft } from "../state.ts"
+import { ensembleSize, type ZkTxn, type ZooKeeperDraft } from "../state.ts"
 import { startLooking } from "./lifecycle.ts"
 import { isOutOfZxids } from "./next-zxid.ts"
 
@@ -22,11 +22,11 @@ export function commit(
   behaviour: ZooKeeperBehaviour,
   id: number,
   leaderId: number,
-  txn: Txn | null,
+  txn: ZkTxn | null,
   requester: ProcessName | null = null,
   replacedRules: Rules = {},
 ): boolean {
-  if (isDone(draft, { behaviour, replacedRules }, leaderId, txn, requester)) {
+  if (tryCommit(draft, { behaviour, replacedRules }, leaderId, txn, requester)) {
     catchUp(draft, behaviour, id, leaderId, requester)
     return true
   }
@@ -35,11 +35,11 @@ export function commit(
   return false
 }
 
-function isDone(
+function tryCommit(
   draft: ZooKeeperDraft,
-  ensemble: Pick<Ensemble, "behaviour" | "replacedRules">,
+  ensemble: Pick<EnsembleSetup, "behaviour" | "replacedRules">,
   leaderId: number,
-  txn: Txn | null,
+  txn: ZkTxn | null,
   requester: ProcessName | null,
 ): boolean {
   if (txn === null) return canCommit(draft, leaderId, ensemble)
@@ -54,9 +54,9 @@ function isDone(
  */
 function propose(
   draft: ZooKeeperDraft,
-  ensemble: Pick<Ensemble, "behaviour" | "replacedRules">,
+  ensemble: Pick<EnsembleSetup, "behaviour" | "replacedRules">,
   leaderId: number,
-  txn: Txn,
+  txn: ZkTxn,
   requester: ProcessName | null,
 ): boolean {
   const size = ensembleSize(draft.servers)

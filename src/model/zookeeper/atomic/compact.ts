@@ -2,7 +2,7 @@ import { castDraft } from "immer"
 import { sameData } from "../../../engine/data.ts"
 import { applyTxn, fromDraft } from "../data/tree.ts"
 import { serverOf } from "../servers.ts"
-import type { Txn, ZooKeeperDraft } from "../state.ts"
+import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
 
 /**
  * Moves transactions that every server has from the logs into the snapshots, which leaves fewer states to search. This changes
@@ -11,7 +11,7 @@ import type { Txn, ZooKeeperDraft } from "../state.ts"
  * applied again. With `flush: afterAck` it is coarse: a transaction that all servers have applied counts as written to disk.
  */
 export function compact(draft: ZooKeeperDraft): void {
-  for (let txn = heldByAll(draft); txn !== null; txn = heldByAll(draft)) {
+  for (let txn = findCommonTxn(draft); txn !== null; txn = findCommonTxn(draft)) {
     const { zxid } = txn
     for (let id = 1; draft.servers[id] !== undefined; id += 1) {
       const server = serverOf(draft, id)
@@ -26,12 +26,12 @@ export function compact(draft: ZooKeeperDraft): void {
 }
 
 /** The first transaction of every log, if all logs start with the same one and every serving server has applied it. */
-function heldByAll(draft: ZooKeeperDraft): Txn | null {
-  let first: Txn | null = null
+function findCommonTxn(draft: ZooKeeperDraft): ZkTxn | null {
+  let first: ZkTxn | null = null
   let snapshotZxid = -1
   for (let id = 1; draft.servers[id] !== undefined; id += 1) {
     const server = serverOf(draft, id)
-    const txn: Txn | undefined = fromDraft(server.log)[0]
+    const txn: ZkTxn | undefined = fromDraft(server.log)[0]
     if (!txn || (server.up && server.role !== "looking" && server.lastProcessed < txn.zxid)) return null
     if (first === null) {
       first = txn

@@ -100,12 +100,17 @@ test("a leader that is cut off serves until it steps down, even if another one l
 })
 
 test("a follower that missed a transaction while it was cut off must join again", () => {
-  const missed = run(three, run(three, three.initial, cut(1, 3)), ...connecting("client1", 2), [
+  const findMissedEvent = run(three, run(three, three.initial, cut(1, 3)), ...connecting("client1", 2), [
     "HealLink",
     { from: "zk1", to: "zk3" },
   ])
-  expect(canRun(three, missed, "ApplyCommitted", { server: 1 })).toBe(false)
-  const joined = run(three, missed, ["FollowerLeaves", { server: 1 }], ["FollowerJoins", { server: 1, leader: 3 }])
+  expect(canRun(three, findMissedEvent, "ApplyCommitted", { server: 1 })).toBe(false)
+  const joined = run(
+    three,
+    findMissedEvent,
+    ["FollowerLeaves", { server: 1 }],
+    ["FollowerJoins", { server: 1, leader: 3 }],
+  )
   expect(joined.servers[1]?.tree).toEqual(joined.servers[3]?.tree)
 })
 

@@ -6,11 +6,18 @@ import { connected } from "../../network/channels.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
-import { type ElectionResult, type Ensemble, eachServer, elections, seatedIn, serverIds } from "../ensemble.ts"
+import {
+  type ElectionResult,
+  type EnsembleSetup,
+  eachServer,
+  getVoters,
+  listElections,
+  serverIds,
+} from "../ensemble.ts"
 import { isInTouch, isSupported } from "../leaders.ts"
-import { hasQuorum, keepsQuorum, lists, mayLead } from "../quorums.ts"
+import { hasQuorum, keepsQuorum, listsMember, mayLead } from "../quorums.ts"
 import { hasVote, lastLogged } from "../servers.ts"
-import { type Server, serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../state.ts"
+import { serverProcess, type ZkServer, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../state.ts"
 import { isLaterVote } from "../vote-order.ts"
 import { compact } from "./compact.ts"
 import { startLooking } from "./lifecycle.ts"
@@ -20,7 +27,7 @@ import { isOutOfZxids } from "./next-zxid.ts"
  * Looking servers elect the most advanced one of them and take over its history, in one step. This is coarse: votes,
  * discovery and synchronisation are not separate steps. Everything in the leader's log is committed.
  */
-export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
+export function electLeader(ensemble: EnsembleSetup): Action<ZooKeeperState> {
   const { servers, behaviour } = ensemble
   return action<ZooKeeperState, ElectionResult>("ElectZooKeeperLeader", {
     kind: "protocol",
@@ -36,7 +43,7 @@ export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
       "zookeeper.empty-database",
       "zookeeper.member-lists",
     ],
-    choices: elections(ensemble),
+    choices: listElections(ensemble),
     guard: (state, { leader, voters }) => {
       const votes = (id: number) => isLooking(state.servers[id]) && hasVote(behaviour, state.servers[id])
       if (!votes(leader)) return false
@@ -48,7 +55,7 @@ export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
         const isInReach = votes(id) && connected(state.links, serverProcess(id), serverProcess(leader))
         if (isVoter !== isInReach || (isVoter && beats(state, ensemble, id, leader))) return false
       }
-      return hasQuorum(ensemble, "electionQuorum", seatedIn(ensemble), leader, (id) => voters.includes(id))
+      return hasQuorum(ensemble, "electionQuorum", getVoters(ensemble), leader, (id) => voters.includes(id))
     },
     effect: (draft, { leader, voters }) => {
       const epoch = 1 + Math.max(...voters.map((id) => draft.servers[id]?.acceptedEpoch ?? 0))
@@ -70,7 +77,7 @@ export function electLeader(ensemble: Ensemble): Action<ZooKeeperState> {
  */
 function isElectedByLists(
   state: ZooKeeperView,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   { leader, voters }: ElectionResult,
   votes: (id: number) => boolean,
 ): boolean {
@@ -79,19 +86,21 @@ function isElectedByLists(
     (id) => votes(id) && connected(links, serverProcess(id), serverProcess(leader)),
   )
   const better = inReach.filter((id) => beats(state, ensemble, id, leader))
-  const backers = inReach.filter((id) => lists(servers, id, leader) && !better.some((one) => lists(servers, id, one)))
+  const backers = inReach.filter(
+    (id) => listsMember(servers, id, leader) && !better.some((one) => listsMember(servers, id, one)),
+  )
   const areQuorumOf = (id: number, some: readonly number[]): boolean =>
     hasQuorum(ensemble, "electionQuorum", servers, leader, (one) => some.includes(one), id)
   return String(backers.filter((id) => areQuorumOf(id, backers))) === String(voters) && areQuorumOf(leader, voters)
 }
 
 /** Whether a server lists a leader, and a quorum of its own list leads or follows with it. */
-const findsLeader = (state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean =>
-  lists(state.servers, id, leader) &&
+const findsLeader = (state: ZooKeeperView, ensemble: EnsembleSetup, id: number, leader: number): boolean =>
+  listsMember(state.servers, id, leader) &&
   keepsQuorum(ensemble, state.servers, leader, (one) => one === leader || isInTouch(state, one, leader), id)
 
 /** A looking server joins a leader that already has a quorum, unless it has accepted a later epoch. */
-export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {
+export function followerJoins(ensemble: EnsembleSetup): Action<ZooKeeperState> {
   const ids = serverIds(ensemble.servers)
   return action<ZooKeeperState, { server: number; leader: number }>("FollowerJoins", {
     kind: "protocol",
@@ -120,7 +129,7 @@ export function followerJoins(ensemble: Ensemble): Action<ZooKeeperState> {
 }
 
 /** A follower notices that its leader is down, out of reach, or no longer leads. */
-export const followerLeaves = (ensemble: Ensemble): Action<ZooKeeperState> =>
+export const followerLeaves = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("FollowerLeaves", {
     kind: "protocol",
     cites: ["zookeeper.follower-loses-leader"],
@@ -137,7 +146,7 @@ export const followerLeaves = (ensemble: Ensemble): Action<ZooKeeperState> =>
   })
 
 /** A leader notices that it has lost its quorum or used all of its zxids. Until then it responds to reads from old data. */
-export const leaderStepsDown = (ensemble: Ensemble): Action<ZooKeeperState> =>
+export const leaderStepsDown = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("LeaderStepsDown", {
     kind: "protocol",
     cites: ["zookeeper.leader-loses-quorum", "zookeeper.zxid-rollover"],
@@ -168,10 +177,15 @@ function synchronise(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: n
   server.lastProcessed = lastLogged(server)
 }
 
-const isLooking = (server: Server | undefined): server is Server => server?.up === true && server.role === "looking"
+const isLooking = (server: ZkServer | undefined): server is ZkServer => server?.up === true && server.role === "looking"
 
 /** Whether a server's vote is better than another's (rule zookeeper.election-order). */
-function beats({ servers }: ZooKeeperView, { replacedRules }: Ensemble, challenger: number, champion: number): boolean {
+function beats(
+  { servers }: ZooKeeperView,
+  { replacedRules }: EnsembleSetup,
+  challenger: number,
+  champion: number,
+): boolean {
   const a = servers[challenger]
   const b = servers[champion]
   if (!a || !b || !mayLead(servers, challenger)) return false

@@ -2,7 +2,7 @@ import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
 import { receive } from "../../network/channels.ts"
 import { fromDraft } from "../data/tree.ts"
-import { type Ensemble, eachServer, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup, eachServer, serverIds } from "../ensemble.ts"
 import { isInTouch, leaderFor } from "../leaders.ts"
 import type { ZkMessage } from "../messages.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
@@ -16,7 +16,7 @@ import { serveOperations } from "./serve-operations.ts"
  * A server handles a client's oldest message. It responds to reads from its own tree. Everything else goes through its
  * leader in the same step, which is coarse: servers exchange no messages.
  */
-export const serveRequest = (ensemble: Ensemble): Action<ZooKeeperState> =>
+export const serveRequest = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number; client: string }>("ServeRequest", {
     kind: "protocol",
     cites: [
@@ -61,7 +61,7 @@ export const serveRequest = (ensemble: Ensemble): Action<ZooKeeperState> =>
   })
 
 /** A follower applies the next transaction that its leader has committed. */
-export const applyCommitted = (ensemble: Ensemble): Action<ZooKeeperState> =>
+export const applyCommitted = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("ApplyCommitted", {
     kind: "protocol",
     cites: ["zookeeper.apply", "zookeeper.commit-order", "zookeeper.watch-triggers"],

@@ -2,13 +2,13 @@ import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import { isRead, type Operation, type Result } from "../data/operations.ts"
+import { isRead, type ZkOperation, type ZkResult } from "../data/operations.ts"
 import { prepare } from "../data/prepare.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
 import { leaderFor } from "../leaders.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
-import { type Response, read, sendResponse, shownZxid } from "../serving/reads.ts"
+import { read, sendResponse, shownZxid, type ZkResponseMessage } from "../serving/reads.ts"
 import type { WatchName, ZooKeeperDraft } from "../state.ts"
 import { catchUp, commit } from "./broadcast.ts"
 import { nextZxid } from "./next-zxid.ts"
@@ -22,10 +22,10 @@ export function serveOperations(
   behaviour: ZooKeeperBehaviour,
   id: number,
   client: ProcessName,
-  operations: readonly Operation[],
+  operations: readonly ZkOperation[],
   rules?: Rules,
 ): void {
-  const results: Result[] = []
+  const results: ZkResult[] = []
   const armed: Record<WatchName, Zxid> = {}
   let closed = false
   for (const operation of operations) {
@@ -38,7 +38,13 @@ export function serveOperations(
   }
   const server = draft.servers[id]
   if (!server?.connections[client]) return
-  const response: Response = { kind: "Response", results, zxid: shownZxid(draft, server, behaviour), armed, closed }
+  const response: ZkResponseMessage = {
+    kind: "Response",
+    results,
+    zxid: shownZxid(draft, server, behaviour),
+    armed,
+    closed,
+  }
   sendResponse(draft, behaviour, id, client, response)
   if (closed) closeClientConnection(draft, id, client)
 }
@@ -51,9 +57,9 @@ function write(
   behaviour: ZooKeeperBehaviour,
   id: number,
   client: ProcessName,
-  operation: Operation,
+  operation: ZkOperation,
   rules?: Rules,
-): Result | null {
+): ZkResult | null {
   const leaderId = leaderFor(draft, id)
   const leader = leaderId === null ? undefined : draft.servers[leaderId]
   const session = draft.servers[id]?.connections[client]?.session

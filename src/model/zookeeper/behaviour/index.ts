@@ -12,7 +12,7 @@ import { threadBehaviour } from "./threads.ts"
 const ofEveryLevel = ["newEpochZxid", "emptyDatabase", "replay"]
 
 /** Adds to the description of each key that only servers that exchange messages read it. A check names such a key in a note. */
-function notAtomic<Keys extends Record<string, z.ZodType>>(keys: Keys): Keys {
+function markNotAtomic<Keys extends Record<string, z.ZodType>>(keys: Keys): Keys {
   const described = Object.entries(keys).map(([name, schema]) => {
     const { description = "", ...more } = schema.meta() ?? {}
     const isSaid = ofEveryLevel.includes(name) || description.includes("with `grain:")
@@ -73,16 +73,16 @@ export const zooKeeperBehaviour = z
       .default(999_999)
       .describe("How many transactions a leader can number before it has to step down. ZooKeeper's limit is 2^32 - 1."),
     ...groupOptions,
-    ...notAtomic(electionBehaviour),
-    ...notAtomic(synchronisationBehaviour),
-    ...notAtomic(requestBehaviour),
+    ...markNotAtomic(electionBehaviour),
+    ...markNotAtomic(synchronisationBehaviour),
+    ...markNotAtomic(requestBehaviour),
     ...lockBehaviour,
-    ...notAtomic(diskBehaviour),
-    ...notAtomic(threadBehaviour),
+    ...markNotAtomic(diskBehaviour),
+    ...markNotAtomic(threadBehaviour),
   })
   .readonly()
 
 export type ZooKeeperBehaviour = z.infer<typeof zooKeeperBehaviour>
 
 /** The default behaviour, which satisfies every property. */
-export const soundBehaviour: ZooKeeperBehaviour = zooKeeperBehaviour.parse({})
+export const defaultZooKeeperBehaviour: ZooKeeperBehaviour = zooKeeperBehaviour.parse({})

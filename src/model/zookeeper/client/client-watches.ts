@@ -1,15 +1,15 @@
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
-import type { Result } from "../data/operations.ts"
-import type { WatchEvent, ZkMessage } from "../messages.ts"
-import { type Path, type WatchFault, type WatchName, watchName, type ZooKeeperDraft } from "../state.ts"
+import type { ZkResult } from "../data/operations.ts"
+import type { ZkMessage, ZkWatchEvent } from "../messages.ts"
+import { type WatchFault, type WatchName, watchName, type ZnodePath, type ZooKeeperDraft } from "../state.ts"
 
 /** Removes the watches that an event has triggered. An event without a watch is recorded as a fault. */
-export function recordEvent(draft: ZooKeeperDraft, name: ProcessName, { type, path }: WatchEvent): void {
+export function recordEvent(draft: ZooKeeperDraft, name: ProcessName, { type, path }: ZkWatchEvent): void {
   const watches = draft.zkClients[name]?.watches
   invariant(watches, `no client ${name}`)
   let known = false
-  for (const watch of usedUp[type]) {
+  for (const watch of watchesByEvent[type]) {
     const key = watchName(watch, path)
     if (watches[key] === undefined) continue
     known = true
@@ -37,14 +37,18 @@ export function recordResponse(
 }
 
 /** The kinds of watch that each type of event removes (`ZKWatchManager.materialize`). */
-const usedUp = {
+const watchesByEvent = {
   NodeCreated: ["data", "exist"],
   NodeDataChanged: ["data", "exist"],
   NodeDeleted: ["data", "exist", "child"],
   NodeChildrenChanged: ["child"],
-} as const satisfies Record<WatchEvent["type"], readonly ("data" | "exist" | "child")[]>
+} as const satisfies Record<ZkWatchEvent["type"], readonly ("data" | "exist" | "child")[]>
 
-function showsUnannouncedChange(watches: Readonly<Record<WatchName, number>>, path: Path, result: Result): boolean {
+function showsUnannouncedChange(
+  watches: Readonly<Record<WatchName, number>>,
+  path: ZnodePath,
+  result: ZkResult,
+): boolean {
   const data = watches[watchName("data", path)]
   if (!result.ok) return result.error === "NoNode" && data !== undefined
   const child = watches[watchName("child", path)]

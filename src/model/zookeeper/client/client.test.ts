@@ -2,9 +2,9 @@ import { produce } from "immer"
 import { expect, test } from "vitest"
 import { canRun, connecting, run, sentTo } from "../../../../test/drivers/zookeeper.ts"
 import type { Model } from "../../../engine/model.ts"
-import { soundBehaviour } from "../behaviour/index.ts"
+import { defaultZooKeeperBehaviour } from "../behaviour/index.ts"
 import { zooKeeperConfig } from "../config.ts"
-import type { Operation } from "../data/operations.ts"
+import type { ZkOperation } from "../data/operations.ts"
 import { zooKeeper } from "../model.ts"
 import { writeThroughLeader } from "../serving/leader-writes.ts"
 import type { ZooKeeperState } from "../state.ts"
@@ -13,11 +13,11 @@ import { canConnect, disconnect, mustDisconnect } from "./connection.ts"
 
 const budgets = { serverCrashes: 3, cuts: 3, sessionExpiries: 2, clientCrashes: 1, writes: 9, watches: 9, reads: 9 }
 const model = zooKeeper(zooKeeperConfig.parse({ clients: 2, budgets }))
-const ensemble = { servers: 3, clients: [], behaviour: soundBehaviour }
+const ensemble = { servers: 3, clients: [], behaviour: defaultZooKeeperBehaviour }
 const one = "client1"
 const both = run(model, model.initial, ...connecting(one, 1), ...connecting("client2", 3))
 
-function send(state: ZooKeeperState, client: string, server: number, ...operations: readonly Operation[]) {
+function send(state: ZooKeeperState, client: string, server: number, ...operations: readonly ZkOperation[]) {
   const sent = produce(state, (draft) => request(draft, client, operations, "asked"))
   return run(model as Model<ZooKeeperState>, sent, ["ServeRequest", { client, server }])
 }
@@ -30,9 +30,9 @@ function receiveNext(state: ZooKeeperState, client: string) {
   return { received, after }
 }
 
-const set: Operation = { op: "setData", path: "/shared", data: "new", version: -1 }
-const get: Operation = { op: "getData", path: "/shared" }
-const watch: Operation = { op: "getData", path: "/shared", watch: true }
+const set: ZkOperation = { op: "setData", path: "/shared", data: "new", version: -1 }
+const get: ZkOperation = { op: "getData", path: "/shared" }
+const watch: ZkOperation = { op: "getData", path: "/shared", watch: true }
 
 test("a read from a server that is behind returns old data, except after a sync", () => {
   const written = send(both, "client2", 3, set)

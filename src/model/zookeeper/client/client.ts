@@ -1,25 +1,25 @@
 import { invariant } from "../../../support/errors.ts"
 import { peekMessage, receive as receiveMessage, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
-import { isRead, type Operation, type Result } from "../data/operations.ts"
+import { isRead, type ZkOperation, type ZkResult } from "../data/operations.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { WatchEvent, ZkMessage } from "../messages.ts"
+import type { ZkMessage, ZkWatchEvent } from "../messages.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 import { recordEvent, recordResponse } from "./client-watches.ts"
 import { clientOf, forgetSession } from "./connection.ts"
 
 /** What a client library delivers to its application, one at a time and in order. */
-export type Incoming =
+export type ZkClientEvent =
   | { readonly kind: "connected"; readonly renewed: boolean }
   | { readonly kind: "expired"; readonly lost: readonly unknown[] }
   | {
       readonly kind: "reply"
       readonly purpose: unknown
-      readonly results: readonly Result[]
+      readonly results: readonly ZkResult[]
       readonly zxid: Zxid
       readonly closed: boolean
     }
-  | { readonly kind: "watchEvent"; readonly event: WatchEvent }
+  | { readonly kind: "watchEvent"; readonly event: ZkWatchEvent }
 
 /** Whether a client believes that it is connected. A request may still be lost. */
 export const canRequest = (state: Pick<ZooKeeperView, "zkClients">, name: ProcessName): boolean =>
@@ -37,7 +37,7 @@ export const isIdle = (state: Pick<ZooKeeperView, "zkClients">, name: ProcessNam
 export function request(
   draft: ZooKeeperDraft,
   name: ProcessName,
-  operations: readonly Operation[],
+  operations: readonly ZkOperation[],
   purpose: unknown,
 ): void {
   const client = clientOf(draft, name)
@@ -56,7 +56,7 @@ export function hasIncoming(state: ZooKeeperView, name: ProcessName): boolean {
 }
 
 /** Receives the next response or event and updates what the client remembers. */
-export function receive(draft: ZooKeeperDraft, name: ProcessName): Incoming {
+export function receive(draft: ZooKeeperDraft, name: ProcessName): ZkClientEvent {
   const client = clientOf(draft, name)
   invariant(client.server !== null, `${name} is not connected`)
   const message = receiveMessage(draft.zkChannels, serverProcess(client.server), name)

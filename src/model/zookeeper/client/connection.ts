@@ -1,7 +1,7 @@
 import { invariant } from "../../../support/errors.ts"
 import { connected, drop, send } from "../../network/channels.ts"
 import { linkName, type ProcessName } from "../../network/state.ts"
-import { soundBehaviour, type ZooKeeperBehaviour } from "../behaviour/index.ts"
+import { defaultZooKeeperBehaviour, type ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { ZkMessage } from "../messages.ts"
 import { awaitsSession } from "../peer/abandon-requests.ts"
 import { breakPeerConnection } from "../peer/connections.ts"
@@ -25,7 +25,7 @@ export function canConnect(
   state: ZooKeeperView,
   name: ProcessName,
   id: number,
-  behaviour: ZooKeeperBehaviour = soundBehaviour,
+  behaviour: ZooKeeperBehaviour = defaultZooKeeperBehaviour,
 ): boolean {
   const client = state.zkClients[name]
   if (!client?.alive || (client.phase !== "disconnected" && client.phase !== "expired")) return false

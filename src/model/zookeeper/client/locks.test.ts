@@ -3,7 +3,7 @@ import { canRun, connecting, run } from "../../../../test/drivers/zookeeper.ts"
 import { authoritativeTree } from "../authoritative-tree.ts"
 import { zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"
-import { operationFor } from "../peer/actions/node-changes.ts"
+import { createOperation } from "../peer/actions/node-changes.ts"
 import type { ZooKeeperState } from "../state.ts"
 
 const budgets = { locks: 4, abandonedSessions: 1, sessionExpiries: 1, cuts: 1, closes: 1 }
@@ -64,5 +64,5 @@ test("a client that closes its session gives up the lock", () => {
 
 test("clients outside the model do not delete the lock", () => {
   const model = modelWith("session")
-  expect(operationFor("delete", authoritativeTree(run(model, model.initial, ...locking(one))))).toBeNull()
+  expect(createOperation("delete", authoritativeTree(run(model, model.initial, ...locking(one))))).toBeNull()
 })

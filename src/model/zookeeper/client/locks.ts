@@ -3,7 +3,7 @@ import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { lockPath } from "../data/paths.ts"
 import type { ZooKeeperDraft, ZooKeeperState } from "../state.ts"
-import { type Incoming, isIdle, request } from "./client.ts"
+import { isIdle, request, type ZkClientEvent } from "./client.ts"
 import { clientOf, forgetSession } from "./connection.ts"
 
 type Client = { readonly client: ProcessName }
@@ -46,7 +46,7 @@ export function takeLock(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   name: ProcessName,
-  incoming: Incoming,
+  incoming: ZkClientEvent,
 ): void {
   if (incoming.kind !== "reply" || incoming.purpose !== purpose) return
   const lock = incoming.results.at(-1)

@@ -1,7 +1,7 @@
 import { type Action, action } from "../../../engine/model.ts"
 import type { ProcessName } from "../../network/state.ts"
-import type { Ensemble } from "../actions.ts"
-import type { Operation } from "../data/operations.ts"
+import type { EnsembleSetup } from "../actions.ts"
+import type { ZkOperation } from "../data/operations.ts"
 import { parentPath, sharedPath } from "../data/paths.ts"
 import { servingIds } from "../ensemble.ts"
 import type { ZooKeeperState } from "../state.ts"
@@ -10,7 +10,7 @@ import { canConnect, clientOf, connect, disconnect, mustDisconnect, startClient,
 import { lockActions, takeLock } from "./locks.ts"
 
 /** The data that a client writes: its name, and how many writes were left then. A later write has a smaller number. */
-export interface Written {
+export interface ClientWriteData {
   readonly by: ProcessName
   readonly left: number
 }
@@ -18,7 +18,7 @@ export interface Written {
 type Client = { readonly client: ProcessName }
 
 /** Clients that only use ZooKeeper: they connect, send one request at a time, and read the responses. */
-export function plainClientActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
+export function plainClientActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const { clients } = ensemble
   const each: readonly Client[] = clients.map((client) => ({ client }))
   const ids = servingIds(ensemble)
@@ -46,14 +46,14 @@ export function plainClientActions(ensemble: Ensemble): readonly Action<ZooKeepe
         disconnect(draft, client)
       },
     }),
-    sendsRequest("ClientWrites", "writes", each, ["zookeeper.version-check"], (by, left) => [
-      { op: "setData", path: sharedPath, data: { by, left } satisfies Written, version: -1 },
+    defineRequestAction("ClientWrites", "writes", each, ["zookeeper.version-check"], (by, left) => [
+      { op: "setData", path: sharedPath, data: { by, left } satisfies ClientWriteData, version: -1 },
     ]),
-    sendsRequest("ClientReads", "reads", each, ["zookeeper.watch-arming", "zookeeper.sync"], () => [
+    defineRequestAction("ClientReads", "reads", each, ["zookeeper.watch-arming", "zookeeper.sync"], () => [
       { op: "sync" },
       { op: "getData", path: sharedPath },
     ]),
-    sendsRequest("ClientWatches", "watches", each, ["zookeeper.watch-arming"], () => [
+    defineRequestAction("ClientWatches", "watches", each, ["zookeeper.watch-arming"], () => [
       { op: "getData", path: sharedPath, watch: true },
       { op: "getChildren", path: parentPath, watch: true },
     ]),
@@ -81,17 +81,17 @@ export function plainClientActions(ensemble: Ensemble): readonly Action<ZooKeepe
 
 /** A client reads whatever its server has. */
 const readsWithoutSync = (each: readonly Client[]): Action<ZooKeeperState> =>
-  sendsRequest("ClientReadsWithoutSync", "plainReads", each, ["zookeeper.local-reads"], () => [
+  defineRequestAction("ClientReadsWithoutSync", "plainReads", each, ["zookeeper.local-reads"], () => [
     { op: "getData", path: sharedPath },
   ])
 
 /** A client without an unfinished request sends one. */
-function sendsRequest(
+function defineRequestAction(
   name: string,
   budget: string,
   choices: readonly Client[],
   cites: readonly string[],
-  operations: (client: ProcessName, left: number) => readonly Operation[],
+  operations: (client: ProcessName, left: number) => readonly ZkOperation[],
 ): Action<ZooKeeperState> {
   return action<ZooKeeperState, Client>(name, {
     kind: "workload",

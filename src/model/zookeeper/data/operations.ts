@@ -1,31 +1,31 @@
-import type { Path } from "../state.ts"
+import type { ZnodePath } from "../state.ts"
 import type { Zxid } from "./zxid.ts"
 
 /** An operation that changes the tree. Version -1 matches any version. */
-export type Write =
+export type ZkWrite =
   | {
       readonly op: "create"
-      readonly path: Path
+      readonly path: ZnodePath
       readonly data: unknown
       readonly ephemeral?: boolean
       readonly sequential?: boolean
     }
-  | { readonly op: "setData"; readonly path: Path; readonly data: unknown; readonly version: number }
-  | { readonly op: "delete"; readonly path: Path; readonly version: number }
+  | { readonly op: "setData"; readonly path: ZnodePath; readonly data: unknown; readonly version: number }
+  | { readonly op: "delete"; readonly path: ZnodePath; readonly version: number }
   /** ZooKeeper's own check has no `czxid`. It stands for the check of a second node, whose name is unique to this creation. */
-  | { readonly op: "check"; readonly path: Path; readonly version: number; readonly czxid?: number }
+  | { readonly op: "check"; readonly path: ZnodePath; readonly version: number; readonly czxid?: number }
 
 /** An operation that a server serves from its own tree. */
-export type Read =
-  | { readonly op: "getData"; readonly path: Path; readonly watch?: boolean }
-  | { readonly op: "exists"; readonly path: Path; readonly watch?: boolean }
-  | { readonly op: "getChildren"; readonly path: Path; readonly watch?: boolean }
+export type ZkRead =
+  | { readonly op: "getData"; readonly path: ZnodePath; readonly watch?: boolean }
+  | { readonly op: "exists"; readonly path: ZnodePath; readonly watch?: boolean }
+  | { readonly op: "getChildren"; readonly path: ZnodePath; readonly watch?: boolean }
 
 /** An operation that a client can request. All except reads go through the leader. */
-export type Operation =
-  | Write
-  | Read
-  | { readonly op: "multi"; readonly operations: readonly Write[] }
+export type ZkOperation =
+  | ZkWrite
+  | ZkRead
+  | { readonly op: "multi"; readonly operations: readonly ZkWrite[] }
   | { readonly op: "sync" }
   | { readonly op: "closeSession" }
 
@@ -39,12 +39,12 @@ export type ZkError =
   | "SessionExpired"
   | "SessionMoved"
 
-export type Result = Success | Failure
+export type ZkResult = ZkSuccess | ZkFailure
 
-export interface Success {
+export interface ZkSuccess {
   readonly ok: true
   /** The path read or written. For a sequential node it includes the number. */
-  readonly path?: Path
+  readonly path?: ZnodePath
   readonly data?: unknown
   readonly version?: number
   readonly czxid?: Zxid
@@ -54,16 +54,16 @@ export interface Success {
   readonly pzxid?: Zxid
   /** The session that owns an ephemeral node, or null. */
   readonly ephemeralOwner?: number | null
-  readonly results?: readonly Result[]
+  readonly results?: readonly ZkResult[]
 }
 
-export interface Failure {
+export interface ZkFailure {
   readonly ok: false
   readonly error: ZkError
-  readonly path?: Path
+  readonly path?: ZnodePath
   /** The position of the failed operation in a multi. */
   readonly index?: number
 }
 
-export const isRead = (operation: Operation): operation is Read =>
+export const isRead = (operation: ZkOperation): operation is ZkRead =>
   operation.op === "getData" || operation.op === "exists" || operation.op === "getChildren"

@@ -1,10 +1,10 @@
-import type { Path } from "../state.ts"
+import type { ZnodePath } from "../state.ts"
 
 /** The node that plain clients change and watch. */
-export const sharedPath: Path = "/shared"
+export const sharedPath: ZnodePath = "/shared"
 
 /** The node below which they create others. */
-export const parentPath: Path = "/nodes"
+export const parentPath: ZnodePath = "/nodes"
 
 /** The node that only the owner of the lock has created. */
-export const lockPath: Path = `${parentPath}/lock`
+export const lockPath: ZnodePath = `${parentPath}/lock`

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import type { Tree } from "../state.ts"
-import type { Operation } from "./operations.ts"
+import type { DataTree } from "../state.ts"
+import type { ZkOperation } from "./operations.ts"
 import { prepare } from "./prepare.ts"
-import { applyTxn, children, cversion, treeWith } from "./tree.ts"
+import { applyTxn, buildTree, cversion, listChildren } from "./tree.ts"
 import { zxid } from "./zxid.ts"
 
 const session = 7
-const start = treeWith(
+const start = buildTree(
   [
     { path: "/a", data: 1 },
     { path: "/a/b", data: 2 },
@@ -15,7 +15,7 @@ const start = treeWith(
   { [session]: "client1" },
 )
 
-function after(tree: Tree, ...operations: readonly Operation[]) {
+function after(tree: DataTree, ...operations: readonly ZkOperation[]) {
   let now = tree
   const results = operations.map((operation, i) => {
     const { result, txn } = prepare(now, session, operation, zxid(2, i + 1))
@@ -25,7 +25,7 @@ function after(tree: Tree, ...operations: readonly Operation[]) {
   return { tree: now, results, last: results.at(-1) }
 }
 
-const create = (path: string, how = {}): Operation => ({ op: "create", path, data: null, ...how })
+const create = (path: string, how = {}): ZkOperation => ({ op: "create", path, data: null, ...how })
 
 test.each([
   ["a missing parent", "/x/y", "NoNode"],
@@ -39,7 +39,7 @@ test("sequential nodes are numbered by creates, whatever is deleted", () => {
   const sequential = create("/a/n", { sequential: true })
   const { results, tree } = after(start, sequential, { op: "delete", path: "/a/n0000000001", version: -1 }, sequential)
   expect(results.map((result) => result.path)).toEqual(["/a/n0000000001", "/a/n0000000001", "/a/n0000000002"])
-  expect(children(tree, "/a")).toEqual(["b", "n0000000002"])
+  expect(listChildren(tree, "/a")).toEqual(["b", "n0000000002"])
 })
 
 test("the version of the list of children counts creates and deletes", () => {
@@ -48,7 +48,7 @@ test("the version of the list of children counts creates and deletes", () => {
 })
 
 test("a version must equal the node's or be -1, and a change adds one", () => {
-  const set = (version: number): Operation => ({ op: "setData", path: "/a", data: 9, version })
+  const set = (version: number): ZkOperation => ({ op: "setData", path: "/a", data: 9, version })
   const { results, tree } = after(start, set(1), set(0), set(-1))
   expect(results.map(({ ok }) => ok)).toEqual([false, true, true])
   expect(tree.nodes["/a"]?.version).toBe(2)

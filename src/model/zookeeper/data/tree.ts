@@ -1,45 +1,48 @@
 import { original } from "../../../engine/draft/index.ts"
 import type { ProcessName } from "../../network/state.ts"
-import type { Path, Session, SessionId, Tree, Txn, Znode } from "../state.ts"
+import type { DataTree, SessionId, ZkSession, ZkTxn, Znode, ZnodePath } from "../state.ts"
 import { type Zxid, zxid } from "./zxid.ts"
 
 const root: Znode = { data: null, version: 0, czxid: 0, mzxid: 0, pzxid: 0, creates: 0, ephemeralOwner: null }
 
 /** The tree of an empty disk: only the root. */
-export const emptyTree = (): Tree => ({ nodes: { "/": root }, sessions: {} })
+export const emptyTree = (): DataTree => ({ nodes: { "/": root }, sessions: {} })
 
 /** A node of an initial tree. With `session` it is ephemeral. */
-export interface Planted {
-  readonly path: Path
+export interface InitialZnode {
+  readonly path: ZnodePath
   readonly data: unknown
   readonly session?: SessionId
 }
 
 /** An initial tree. Parents must come before their children. Each node gets its own zxid in epoch 1. */
-export function treeWith(nodes: readonly Planted[], clients: Readonly<Record<SessionId, ProcessName>> = {}): Tree {
-  const sessions: Record<SessionId, Session> = {}
+export function buildTree(
+  nodes: readonly InitialZnode[],
+  clients: Readonly<Record<SessionId, ProcessName>> = {},
+): DataTree {
+  const sessions: Record<SessionId, ZkSession> = {}
   for (const id of Object.keys(clients).map(Number)) sessions[id] = { client: clients[id] ?? "" }
-  let tree: Tree = { nodes: emptyTree().nodes, sessions }
+  let tree: DataTree = { nodes: emptyTree().nodes, sessions }
   for (const [index, { path, data, session }] of nodes.entries()) {
     const at = zxid(1, index + 1)
-    const changes = created(tree, path, data, session ?? null, at)
+    const changes = prepareCreate(tree, path, data, session ?? null, at)
     tree = applyTxn(tree, { zxid: at, changes, session: null })
   }
   return tree
 }
 
-/** The last zxid in a tree from `treeWith`. */
-export const newestIn = ({ nodes }: Tree): Zxid =>
+/** The last zxid in a tree from `buildTree`. */
+export const findLastZxid = ({ nodes }: DataTree): Zxid =>
   Object.values(nodes).reduce((newest, { mzxid, pzxid }) => Math.max(newest, mzxid, pzxid), 0)
 
 /** The changes of a create: the new node and its parent. */
-export function created(
-  tree: Tree,
-  path: Path,
+export function prepareCreate(
+  tree: DataTree,
+  path: ZnodePath,
   data: unknown,
   ephemeralOwner: SessionId | null,
   at: Zxid,
-): Record<Path, Znode> {
+): Record<ZnodePath, Znode> {
   const parent = tree.nodes[parentOf(path)] ?? root
   return {
     [parentOf(path)]: { ...parent, pzxid: at, creates: parent.creates + 1 },
@@ -51,10 +54,10 @@ export function created(
  * The last transaction applied to each tree, and the resulting tree. Servers that share a tree then share the next one
  * too.
  */
-const applied = new WeakMap<Tree, { readonly txn: Txn; readonly after: Tree }>()
+const applied = new WeakMap<DataTree, { readonly txn: ZkTxn; readonly after: DataTree }>()
 
 /** The tree after a transaction. The old tree does not change. */
-export function applyTxn(tree: Tree, txn: Txn): Tree {
+export function applyTxn(tree: DataTree, txn: ZkTxn): DataTree {
   const known = applied.get(tree)
   if (known?.txn === txn) return known.after
   const after = treeAfter(tree, txn)
@@ -63,27 +66,27 @@ export function applyTxn(tree: Tree, txn: Txn): Tree {
 }
 
 /** Applies changes to a copy of a tree's nodes. */
-export function changeNodes(nodes: Record<Path, Znode>, changes: Txn["changes"]): void {
+export function changeNodes(nodes: Record<ZnodePath, Znode>, changes: ZkTxn["changes"]): void {
   for (const [path, znode] of Object.entries(changes)) {
     if (znode === null) delete nodes[path]
     else nodes[path] = znode
   }
 }
 
-function treeAfter(tree: Tree, { changes, session }: Txn): Tree {
-  const nodes: Record<Path, Znode> = { ...tree.nodes }
+function treeAfter(tree: DataTree, { changes, session }: ZkTxn): DataTree {
+  const nodes: Record<ZnodePath, Znode> = { ...tree.nodes }
   changeNodes(nodes, changes)
   if (session === null) return { nodes, sessions: tree.sessions }
-  const sessions: Record<SessionId, Session> = { ...tree.sessions }
+  const sessions: Record<SessionId, ZkSession> = { ...tree.sessions }
   if (session.opened === null) delete sessions[session.id]
   else sessions[session.id] = session.opened
   return { nodes, sessions }
 }
 
-export const parentOf = (path: Path): Path => path.slice(0, Math.max(1, path.lastIndexOf("/")))
+export const parentOf = (path: ZnodePath): ZnodePath => path.slice(0, Math.max(1, path.lastIndexOf("/")))
 
 /** The names of a node's children, sorted. */
-export function children({ nodes }: Tree, path: Path): string[] {
+export function listChildren({ nodes }: DataTree, path: ZnodePath): string[] {
   const prefix = path === "/" ? "/" : `${path}/`
   return Object.keys(nodes)
     .filter((other) => other.length > prefix.length && other.startsWith(prefix) && !other.includes("/", prefix.length))
@@ -92,11 +95,11 @@ export function children({ nodes }: Tree, path: Path): string[] {
 }
 
 /** The version of the list of children that ZooKeeper shows: the number of creates and deletes so far. */
-export const cversion = (tree: Tree, path: Path): number =>
-  2 * (tree.nodes[path]?.creates ?? 0) - children(tree, path).length
+export const cversion = (tree: DataTree, path: ZnodePath): number =>
+  2 * (tree.nodes[path]?.creates ?? 0) - listChildren(tree, path).length
 
 /** The ephemeral nodes of a session, sorted. */
-export const ephemeralsOf = ({ nodes }: Tree, session: SessionId): Path[] =>
+export const ephemeralsOf = ({ nodes }: DataTree, session: SessionId): ZnodePath[] =>
   Object.keys(nodes)
     .filter((path) => nodes[path]?.ephemeralOwner === session)
     .sort()

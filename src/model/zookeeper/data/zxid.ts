@@ -2,10 +2,10 @@
 export type Zxid = number
 
 /** The number of counters in an epoch (2^32 in ZooKeeper). A zxid of 2000013 reads as transaction 13 of epoch 2. */
-const ROOM = 1_000_000
+const countersPerEpoch = 1_000_000
 
-export const zxid = (epoch: number, counter: number): Zxid => epoch * ROOM + counter
+export const zxid = (epoch: number, counter: number): Zxid => epoch * countersPerEpoch + counter
 
-export const epochOf = (of: Zxid): number => Math.floor(of / ROOM)
+export const epochOf = (of: Zxid): number => Math.floor(of / countersPerEpoch)
 
-export const counterOf = (of: Zxid): number => of % ROOM
+export const counterOf = (of: Zxid): number => of % countersPerEpoch

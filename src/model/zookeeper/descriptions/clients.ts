@@ -1,20 +1,23 @@
 import type { Happening } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import type { ZkClient } from "../state.ts"
-import { type Scene, when } from "./words.ts"
+import { phraseIf, type ZkStepContext } from "./words.ts"
 
 /** To which server each client connects, and what it believes. */
-export const clientNews = ({ before, after, called }: Scene): readonly Happening[] =>
+export const describeClientChanges = ({ before, after, serverLabel }: ZkStepContext): readonly Happening[] =>
   Object.entries(after.zkClients).flatMap(([name, is]) =>
-    newsOf(before.zkClients[name] ?? is, is, called).map((does) => ({ who: formatProcess(name), does })),
+    describeClientChange(before.zkClients[name] ?? is, is, serverLabel).map((does) => ({
+      who: formatProcess(name),
+      does,
+    })),
   )
 
-function newsOf(was: ZkClient, is: ZkClient, called: string): readonly string[] {
+function describeClientChange(was: ZkClient, is: ZkClient, serverLabel: string): readonly string[] {
   const isAway = is.phase === "disconnected" && was.server !== null && is.alive
   return [
-    ...when(is.phase === "connecting" && was.phase !== "connecting", `connects to ${called} ${is.server}`),
-    ...when(isAway, `loses its connection to ${called} ${was.server}`),
-    ...when(is.holdsLock === true && !was.holdsLock, "believes that it holds the lock"),
-    ...when(was.holdsLock === true && !is.holdsLock, "releases the lock"),
+    ...phraseIf(is.phase === "connecting" && was.phase !== "connecting", `connects to ${serverLabel} ${is.server}`),
+    ...phraseIf(isAway, `loses its connection to ${serverLabel} ${was.server}`),
+    ...phraseIf(is.holdsLock === true && !was.holdsLock, "believes that it holds the lock"),
+    ...phraseIf(was.holdsLock === true && !is.holdsLock, "releases the lock"),
   ]
 }

@@ -1,12 +1,12 @@
 import type { Happening } from "../../../engine/index.ts"
 import { describeRestartWithMembers } from "../../member-lists.ts"
 import { formatProcess, networkDescriptions } from "../../network/descriptions.ts"
-import { renamed, type Scene } from "./words.ts"
+import { renameServers, type ZkStepContext } from "./words.ts"
 
 type Choice = Readonly<Record<string, unknown>>
 
 /** What faults do to a server, by action. */
-const ofServers: Readonly<Record<string, string>> = {
+const serverPhrases: Readonly<Record<string, string>> = {
   CrashServer: "crashes",
   RestartServer: "restarts",
   RestartServerWithoutDisk: "starts with an empty disk",
@@ -24,13 +24,13 @@ const ofServers: Readonly<Record<string, string>> = {
 }
 
 /** What happens to the connection for votes between two servers, by action. */
-const ofVotes: Readonly<Record<string, (other: string) => string>> = {
+const votePhrases: Readonly<Record<string, (other: string) => string>> = {
   LoseVoteConnection: (other) => `loses its election connection with ${other}, and neither notices`,
   RenewVoteConnection: (other) => `has a new election connection with ${other}`,
 }
 
 /** What clients do, and what happens to them, by action. */
-const ofClients: Readonly<Record<string, (choice: Choice) => string>> = {
+const clientPhrases: Readonly<Record<string, (choice: Choice) => string>> = {
   ClientWrites: () => "requests a write",
   ClientReads: () => "requests a sync and a read",
   ClientReadsWithoutSync: () => "requests a read without a sync",
@@ -46,22 +46,26 @@ const ofClients: Readonly<Record<string, (choice: Choice) => string>> = {
 }
 
 /** What a person, a client or a fault did in a step. */
-export function deedOf({ after, step: { action, choice }, called }: Scene): readonly Happening[] {
+export function describeChosenAction({
+  after,
+  step: { action, choice },
+  serverLabel,
+}: ZkStepContext): readonly Happening[] {
   const chosen = choice as Choice
   const network = networkDescriptions[action]
-  if (network !== undefined) return [inEnsemble(network(chosen), called)]
+  if (network !== undefined) return [renameLinkEnds(network(chosen), serverLabel)]
   if (action === "RestartServerWithMembers")
-    return [{ who: `${called} ${chosen.server}`, does: describeRestartWithMembers(chosen) }]
+    return [{ who: `${serverLabel} ${chosen.server}`, does: describeRestartWithMembers(chosen) }]
   if (action === "RestartServer" && after.servers[Number(chosen.server)]?.up === false)
-    return [{ who: `${called} ${chosen.server}`, does: "checks its disk and refuses to start" }]
-  const server = ofServers[action] ?? ofVotes[action]?.(`${called} ${chosen.other}`)
-  if (server !== undefined) return [{ who: `${called} ${chosen.server}`, does: server }]
-  const client = ofClients[action]
+    return [{ who: `${serverLabel} ${chosen.server}`, does: "checks its disk and refuses to start" }]
+  const server = serverPhrases[action] ?? votePhrases[action]?.(`${serverLabel} ${chosen.other}`)
+  if (server !== undefined) return [{ who: `${serverLabel} ${chosen.server}`, does: server }]
+  const client = clientPhrases[action]
   return client === undefined ? [] : [{ who: formatProcess(String(chosen.client)), does: client(chosen) }]
 }
 
 /** A link and its ends, named as this timeline names its servers. */
-function inEnsemble({ who, does, arrow }: Happening, called: string): Happening {
-  const named = (text: string): string => renamed(text, called)
+function renameLinkEnds({ who, does, arrow }: Happening, serverLabel: string): Happening {
+  const named = (text: string): string => renameServers(text, serverLabel)
   return { who: named(who), does, ...(arrow && { arrow: { ...arrow, from: named(arrow.from), to: named(arrow.to) } }) }
 }

@@ -2,25 +2,27 @@ import { joinWithAnd } from "../../story-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import { holds, lastLogged } from "../servers.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
 
 /** What a server wrote to its log, and what it lost from it. */
-export function logNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeLogChanges({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.servers[id]
   const is = after.servers[id]
   if (was === undefined || is === undefined) return []
   const isAtomic = after.peers[id] === undefined
   if (isAtomic && is.role === "leading") return []
-  const come = zxidsOf(is.log).filter((zxid) => !holds(was, zxid))
+  const added = zxidsOf(is.log).filter((zxid) => !holds(was, zxid))
   const had = [...new Set([...before.history.zkCommitted, ...zxidsOf(was.log)])].filter((zxid) => holds(was, zxid))
   const gone = had.filter((zxid) => !holds(is, zxid))
-  if (isAtomic && is.snapshotZxid > lastLogged(was)) return [`logs everything up to ${zxidText(lastLogged(is))}`]
-  const gaps = come.flatMap((zxid) => previous(after, zxid)).filter((zxid) => !holds(is, zxid))
-  const isUnseen = after.peers[id]?.state === "looking" && come.some((zxid) => zxid > is.lastProcessed)
+  if (isAtomic && is.snapshotZxid > lastLogged(was)) return [`logs everything up to ${formatZxid(lastLogged(is))}`]
+  const gaps = added.flatMap((zxid) => previous(after, zxid)).filter((zxid) => !holds(is, zxid))
+  const isUnseen = after.peers[id]?.state === "looking" && added.some((zxid) => zxid > is.lastProcessed)
   return [
-    ...about(gone, (text) => `drops ${text} from its disk`),
-    ...about(come, (text) => [`logs ${text}`, ...about(gaps, (gap) => `without ${gap} before it`)].join(" ")),
-    ...when(isUnseen && is.up, `stays at ${zxidText(is.lastProcessed)} in memory`),
+    ...describeZxids(gone, (text) => `drops ${text} from its disk`),
+    ...describeZxids(added, (text) =>
+      [`logs ${text}`, ...describeZxids(gaps, (gap) => `without ${gap} before it`)].join(" "),
+    ),
+    ...phraseIf(isUnseen && is.up, `stays at ${formatZxid(is.lastProcessed)} in memory`),
   ]
 }
 
@@ -32,31 +34,31 @@ function previous(state: ZooKeeperState, zxid: Zxid): readonly Zxid[] {
 }
 
 /** The snapshots that a server began, wrote or lost. */
-export function snapshotNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeSnapshot({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.servers[id]
   const is = after.servers[id]
   const peerWas = before.peers[id]
   const peer = after.peers[id]
   if (was === undefined || is === undefined || peer === undefined) return []
-  const upTo = `up to ${zxidText(is.snapshotZxid)}`
+  const upTo = `up to ${formatZxid(is.snapshotZxid)}`
   const { serialisation, newerSnapshot, withoutSnapshot } = peer
   if (serialisation !== null && peerWas?.serialisation === null) {
     const paths = Object.keys(serialisation.nodes)
     const written = paths.length === 0 ? "" : `, pausing after ${joinWithAnd(paths)}`
-    return [`begins a snapshot that claims ${zxidText(serialisation.zxid)}${written}`]
+    return [`begins a snapshot that claims ${formatZxid(serialisation.zxid)}${written}`]
   }
   if (peerWas?.serialisation && serialisation === null && peer.phase === "broadcast")
     return [
-      `finishes the snapshot that claims ${zxidText(is.snapshotZxid)} with nodes as of ${zxidText(is.lastProcessed)}`,
+      `finishes the snapshot that claims ${formatZxid(is.snapshotZxid)} with nodes as of ${formatZxid(is.lastProcessed)}`,
     ]
   if (newerSnapshot !== null && newerSnapshot.zxid !== peerWas?.newerSnapshot?.zxid)
-    return [`writes a snapshot up to ${zxidText(newerSnapshot.zxid)}`]
+    return [`writes a snapshot up to ${formatZxid(newerSnapshot.zxid)}`]
   const isUnsynced = withoutSnapshot !== null && peerWas?.withoutSnapshot === null
-  return when(is.snapshotZxid > was.snapshotZxid, `writes a snapshot ${upTo}${isUnsynced ? " without fsync" : ""}`)
+  return phraseIf(is.snapshotZxid > was.snapshotZxid, `writes a snapshot ${upTo}${isUnsynced ? " without fsync" : ""}`)
 }
 
 /** The epochs that a server accepted or made its current one, and what its disk still lacks then. */
-export function epochNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeEpochChanges({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.servers[id]
   const is = after.servers[id]
   const peer = after.peers[id]
@@ -64,7 +66,7 @@ export function epochNews({ before, after }: Scene, id: number): readonly string
   const { acceptedEpoch, currentEpoch } = is
   if (!was.up && is.up) {
     const isOther = acceptedEpoch !== was.acceptedEpoch || currentEpoch !== was.currentEpoch
-    return when(
+    return phraseIf(
       isOther && acceptedEpoch > 0,
       `now has accepted epoch ${acceptedEpoch} and current epoch ${currentEpoch}`,
     )
@@ -73,11 +75,11 @@ export function epochNews({ before, after }: Scene, id: number): readonly string
   const isCurrent = currentEpoch !== was.currentEpoch
   if (isChosen) return [isCurrent ? `begins epoch ${currentEpoch}` : `proposes epoch ${acceptedEpoch}`]
   if (peer === undefined) return []
-  const lacking = about(unlogged(after, id), (text) => `before ${text} is on its disk`)
+  const lacking = describeZxids(unlogged(after, id), (text) => `before ${text} is on its disk`)
   const place = peer.acceptedOnDisk === null ? "" : " in memory only"
   return [
-    ...when(acceptedEpoch !== was.acceptedEpoch, `accepts epoch ${acceptedEpoch}${place}`),
-    ...when(isCurrent, [`stores ${currentEpoch} as its current epoch`, ...lacking].join(" ")),
+    ...phraseIf(acceptedEpoch !== was.acceptedEpoch, `accepts epoch ${acceptedEpoch}${place}`),
+    ...phraseIf(isCurrent, [`stores ${currentEpoch} as its current epoch`, ...lacking].join(" ")),
   ]
 }
 

@@ -4,38 +4,40 @@ import { linkName } from "../../network/state.ts"
 import { joinWithAnd } from "../../story-parts.ts"
 import type { Notification } from "../peer/messages.ts"
 import type { Election, Vote } from "../peer/state.ts"
-import { areEnough } from "../quorums.ts"
+import { includesQuorum } from "../quorums.ts"
 import { lastLogged } from "../servers.ts"
 import { ensembleSize, serverProcess, type ZooKeeperState } from "../state.ts"
-import { roleText } from "./columns.ts"
-import { rankText, type Scene, serverIds, serversText, voteText, when, zxidText } from "./words.ts"
+import { formatRole } from "./columns.ts"
+import { formatRank, formatServers, formatVote, formatZxid, phraseIf, serverIds, type ZkStepContext } from "./words.ts"
 
 /** What a server became in its ensemble, and why. */
-export function roleNews(scene: Scene, id: number): readonly string[] {
-  const { before, after, called } = scene
-  const was = roleText(before, id)
-  const is = roleText(after, id)
+export function describeRoleChanges(context: ZkStepContext, id: number): readonly string[] {
+  const { before, after, serverLabel } = context
+  const was = formatRole(before, id)
+  const is = formatRole(after, id)
   if (was === is || was === "down" || is === "down") return []
-  if (is === "leads") return [electedText(scene, id)]
+  if (is === "leads") return [formatElected(context, id)]
   if (is === "hangs") return ["hangs"]
-  if (is !== "looks") return [`${is} ${called} ${leaderOf(after, id)}`]
-  return [was === "leads" || was === "hangs" ? stepDownText(scene, id) : `leaves ${called} ${leaderOf(before, id)}`]
+  if (is !== "looks") return [`${is} ${serverLabel} ${leaderOf(after, id)}`]
+  return [
+    was === "leads" || was === "hangs" ? formatStepDown(context, id) : `leaves ${serverLabel} ${leaderOf(before, id)}`,
+  ]
 }
 
 /** A serving leader that all voters follow steps down only if it has no zxid left. */
-function stepDownText({ before, step }: Scene, id: number): string {
-  const supporters = supportersOf(before, id)
+function formatStepDown({ before, step }: ZkStepContext, id: number): string {
+  const supporters = listSupporters(before, id)
   if (step.action !== "LeaderStepsDown") return "stops leading"
-  if (!areEnough(before.servers, "majority", (one) => supporters.includes(one)))
+  if (!includesQuorum(before.servers, "majority", (one) => supporters.includes(one)))
     return "stops leading without a majority"
   const isUsedUp = before.servers[id]?.role === "leading" && supporters.length === ensembleSize(before.servers)
   return isUsedUp ? "stops leading at the last zxid of its epoch" : "stops leading"
 }
 
 /** A leader, and the voters that follow it and can reach it. */
-export function supportersOf(state: ZooKeeperState, leader: number): readonly number[] {
+export function listSupporters(state: ZooKeeperState, leader: number): readonly number[] {
   const follows = (id: number): boolean =>
-    roleText(state, id) === "follows" &&
+    formatRole(state, id) === "follows" &&
     leaderOf(state, id) === leader &&
     state.peers[id]?.connection !== "lost" &&
     connected(state.links, serverProcess(id), serverProcess(leader))
@@ -46,7 +48,7 @@ export const leaderOf = ({ peers, servers }: ZooKeeperState, id: number): number
   peers[id]?.leader ?? servers[id]?.leader ?? null
 
 /** An election in one step names its voters, whose votes are compared. Otherwise the server has counted votes itself. */
-function electedText({ before, after, step, called }: Scene, id: number): string {
+function formatElected({ before, after, step, serverLabel }: ZkStepContext, id: number): string {
   const { voters, from } = step.choice as { readonly voters?: readonly number[]; readonly from?: number }
   const counted = before.peers[id]?.election
   const result = after.peers[id]?.election
@@ -54,10 +56,12 @@ function electedText({ before, after, step, called }: Scene, id: number): string
     const [last] =
       from === undefined ? [] : (before.electionChannels[linkName(serverProcess(from), serverProcess(id))] ?? [])
     const votes = { ...votesIn(counted), ...(from !== undefined && { [from]: last }) }
-    return `becomes the leader in round ${result?.round} with ${votesText(votes, id, called)}`
+    return `becomes the leader in round ${result?.round} with ${formatVotes(votes, id, serverLabel)}`
   }
-  const rivals = (voters ?? []).filter((voter) => voter !== id).map((voter) => voteText(rankOf(before, voter), called))
-  return `wins the election with ${rankText(rankOf(before, id))} ${rivals.length === 0 ? "alone" : `against ${joinWithAnd(rivals)}`}`
+  const rivals = (voters ?? [])
+    .filter((voter) => voter !== id)
+    .map((voter) => formatVote(rankOf(before, voter), serverLabel))
+  return `wins the election with ${formatRank(rankOf(before, id))} ${rivals.length === 0 ? "alone" : `against ${joinWithAnd(rivals)}`}`
 }
 
 /** A server's vote for itself. */
@@ -73,39 +77,41 @@ type Votes = Readonly<Record<number, Notification | undefined>>
 const votesIn = ({ received, outOfElection }: Election): Votes => ({ ...outOfElection, ...received })
 
 /** `the votes of servers 1 and 3` */
-function votesText(votes: Votes, leader: number, called: string): string {
+function formatVotes(votes: Votes, leader: number, serverLabel: string): string {
   const voters = Object.entries(votes)
     .filter(([, one]) => one?.vote?.leader === leader)
     .map(([from]) => Number(from))
   if (voters.length === 0) return "no vote"
-  return voters.length === 1 ? `only the vote of ${called} ${voters[0]}` : `the votes of ${serversText(voters, called)}`
+  return voters.length === 1
+    ? `only the vote of ${serverLabel} ${voters[0]}`
+    : `the votes of ${formatServers(voters, serverLabel)}`
 }
 
 /** What a looking server votes for, and whether it treats the votes as enough. */
-export function voteNews({ before, after, called }: Scene, id: number): readonly string[] {
+export function describeVoteChanges({ before, after, serverLabel }: ZkStepContext, id: number): readonly string[] {
   const was = before.peers[id]?.election
   const is = after.peers[id]?.election
-  if (was === undefined || is?.vote == null || roleText(after, id) !== "looks") return []
+  if (was === undefined || is?.vote == null || formatRole(after, id) !== "looks") return []
   const { vote, round, isDecided } = is
   const isNew = was.round !== round || !sameData(was.vote, vote)
   return [
-    ...when(isNew, `votes for ${candidateText(vote, id, called)} in round ${round}`),
-    ...when(
+    ...phraseIf(isNew, `votes for ${formatCandidate(vote, id, serverLabel)} in round ${round}`),
+    ...phraseIf(
       isDecided && (isNew || !was.isDecided),
-      `counts ${votesText(votesIn(is), vote.leader, called)} as a quorum`,
+      `counts ${formatVotes(votesIn(is), vote.leader, serverLabel)} as a quorum`,
     ),
   ]
 }
 
 /** The candidate in the vote of a server. */
-export const candidateText = (vote: Vote, id: number, called: string): string =>
-  vote.leader === id ? `itself ${rankText(vote)}` : voteText(vote, called)
+export const formatCandidate = (vote: Vote, id: number, serverLabel: string): string =>
+  vote.leader === id ? `itself ${formatRank(vote)}` : formatVote(vote, serverLabel)
 
 /** Whether a server has begun to serve clients, and how far it has applied the transactions then. */
-export function servingNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeServing({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.servers[id]
   const is = after.servers[id]
   if (after.peers[id] === undefined || was?.role !== "looking" || is === undefined || is.role === "looking") return []
   const isBehind = after.history.zkCommitted.some((zxid) => zxid > is.lastProcessed)
-  return [`begins to serve ${isBehind ? "while it is only at" : "at"} ${zxidText(is.lastProcessed)}`]
+  return [`begins to serve ${isBehind ? "while it is only at" : "at"} ${formatZxid(is.lastProcessed)}`]
 }

@@ -1,84 +1,89 @@
 import type { Happening, Story } from "../../../engine/index.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { clientNews } from "./clients.ts"
-import { allColumns, legend, roleColumns, roleText } from "./columns.ts"
-import { commits } from "./commits.ts"
-import { deedOf } from "./deeds.ts"
-import { epochNews, logNews, snapshotNews } from "./disk.ts"
-import { roleNews, servingNews, voteNews } from "./elections.ts"
-import { queueNews, treeNews } from "./memory.ts"
-import { messagesOf, receipt } from "./messages.ts"
-import { placeText } from "./place.ts"
-import { proposalNews } from "./proposals.ts"
-import { quietStep } from "./quiet-steps.ts"
-import { reasonsOf } from "./reasons.ts"
-import { answerNews, responseNews, sendingNews } from "./sendings.ts"
-import { newLeaderNews, planNews } from "./synchronisation.ts"
-import { type Scene, serverIds } from "./words.ts"
+import { describeClientChanges } from "./clients.ts"
+import { allColumns, formatRole, legend, roleColumns } from "./columns.ts"
+import { describeCommits } from "./commits.ts"
+import { describeChosenAction } from "./deeds.ts"
+import { describeEpochChanges, describeLogChanges, describeSnapshot } from "./disk.ts"
+import { describeRoleChanges, describeServing, describeVoteChanges } from "./elections.ts"
+import { describeQueueChanges, describeTreeChanges } from "./memory.ts"
+import { describeReceipt, listMessages } from "./messages.ts"
+import { describeViolation } from "./place.ts"
+import { describeProposal } from "./proposals.ts"
+import { describeMinorStep } from "./quiet-steps.ts"
+import { explainViolation } from "./reasons.ts"
+import { describeResponse, describeSending, describeVoteReply } from "./sendings.ts"
+import { describeNewLeader, describePlan } from "./synchronisation.ts"
+import { serverIds, type ZkStepContext } from "./words.ts"
 
 /** How an ensemble is described: what its servers are called, and whether transactions matter or only who leads. */
-interface Telling {
-  readonly called: string
+interface TimelineOptions {
+  readonly serverLabel: string
   readonly detail: "transactions" | "roles"
 }
 
 /** What a trace of an ensemble shows: elections, epochs, and the way of each transaction to disk and memory. */
-export const ensembleStory = ({ called, detail }: Telling): Story<ZooKeeperState> => ({
-  summary: (state, where) => (detail === "roles" ? roleColumns(state, called) : allColumns(state, called, where)),
+export const createEnsembleTimeline = ({ serverLabel, detail }: TimelineOptions): Story<ZooKeeperState> => ({
+  summary: (state, where) =>
+    detail === "roles" ? roleColumns(state, serverLabel) : allColumns(state, serverLabel, where),
   happenings(before, after, step) {
-    const scene = { before, after, step, called }
-    const told = detail === "roles" ? roles(scene) : everything(scene)
-    return told.length > 0 ? told : quietStep(scene)
+    const context = { before, after, step, serverLabel }
+    const happenings = detail === "roles" ? describeRolesOnly(context) : describeInDetail(context)
+    return happenings.length > 0 ? happenings : describeMinorStep(context)
   },
-  messages: (state) => (detail === "roles" ? [] : messagesOf(state, called)),
-  place: (state, where, property) => placeText(state, where, property, called),
-  reasons: (state, where, property) => reasonsOf(state, where, property, called),
+  messages: (state) => (detail === "roles" ? [] : listMessages(state, serverLabel)),
+  place: (state, where, property) => describeViolation(state, where, property, serverLabel),
+  reasons: (state, where, property) => explainViolation(state, where, property, serverLabel),
   legend,
 })
 
 /** What one server did in a step, as verbs with their objects. */
-type News = (scene: Scene, id: number) => readonly string[]
+type ServerDescriber = (context: ZkStepContext, id: number) => readonly string[]
 
 /** In the order in which a server does these things. */
-const allNews: readonly News[] = [
-  roleNews,
-  proposalNews,
-  logNews,
-  snapshotNews,
-  queueNews,
-  treeNews,
-  epochNews,
-  servingNews,
-  voteNews,
-  answerNews,
-  responseNews,
-  planNews,
-  sendingNews,
-  newLeaderNews,
+const serverDescribers: readonly ServerDescriber[] = [
+  describeRoleChanges,
+  describeProposal,
+  describeLogChanges,
+  describeSnapshot,
+  describeQueueChanges,
+  describeTreeChanges,
+  describeEpochChanges,
+  describeServing,
+  describeVoteChanges,
+  describeVoteReply,
+  describeResponse,
+  describePlan,
+  describeSending,
+  describeNewLeader,
 ]
 
-const everything = (scene: Scene): readonly Happening[] => [
-  ...deedOf(scene),
-  ...receipt(scene),
-  ...ofServers(scene, allNews),
-  ...commits(scene),
-  ...clientNews(scene),
+const describeInDetail = (context: ZkStepContext): readonly Happening[] => [
+  ...describeChosenAction(context),
+  ...describeReceipt(context),
+  ...describeServers(context, serverDescribers),
+  ...describeCommits(context),
+  ...describeClientChanges(context),
 ]
 
-const roles = (scene: Scene): readonly Happening[] => [
-  ...deedOf(scene),
-  ...ofServers(scene, [roleNews]),
-  ...receipt(scene).map((one): Happening => ({ ...one, isMinor: true })),
+const describeRolesOnly = (context: ZkStepContext): readonly Happening[] => [
+  ...describeChosenAction(context),
+  ...describeServers(context, [describeRoleChanges]),
+  ...describeReceipt(context).map((one): Happening => ({ ...one, isMinor: true })),
 ]
 
 /** A leader acts before its followers, where a step does both. */
-function ofServers(scene: Scene, kinds: readonly News[]): readonly Happening[] {
-  const leads = (id: number): boolean => roleText(scene.after, id) === "leads"
-  const ids = serverIds(scene.after)
+function describeServers(context: ZkStepContext, describers: readonly ServerDescriber[]): readonly Happening[] {
+  const leads = (id: number): boolean => formatRole(context.after, id) === "leads"
+  const ids = serverIds(context.after)
   const leadersFirst = [...ids.filter(leads), ...ids.filter((id) => !leads(id))]
   return leadersFirst.flatMap((id) => {
-    const isElected = leads(id) && roleText(scene.before, id) !== "leads"
-    const deeds = kinds.flatMap((news) => news(scene, id))
-    return deeds.map((does) => ({ who: `${scene.called} ${id}`, does, ...(isElected && { isTurn: true as const }) }))
+    const isElected = leads(id) && formatRole(context.before, id) !== "leads"
+    const descriptions = describers.flatMap((describe) => describe(context, id))
+    return descriptions.map((does) => ({
+      who: `${context.serverLabel} ${id}`,
+      does,
+      ...(isElected && { isTurn: true as const }),
+    }))
   })
 }

@@ -2,12 +2,12 @@ import { sameData } from "../../../engine/data.ts"
 import { counterOf, type Zxid } from "../data/zxid.ts"
 import type { Peer } from "../peer/state.ts"
 import { holds, lastLogged, treeOnDisk } from "../servers.ts"
-import type { Server } from "../state.ts"
-import { differenceText } from "./trees.ts"
-import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
+import type { ZkServer } from "../state.ts"
+import { formatDifference } from "./trees.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
 
 /** What became of the transactions that a server has received and not logged. */
-export function queueNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeQueueChanges({ before, after }: ZkStepContext, id: number): readonly string[] {
   const server = after.servers[id]
   const kept = waitingIn(after.peers[id])
   if (server === undefined) return []
@@ -17,24 +17,27 @@ export function queueNews({ before, after }: Scene, id: number): readonly string
   const queued = (peer: Peer | undefined): readonly Zxid[] => zxidsOf(peer?.logQueue ?? [])
   const handedOver = queued(after.peers[id]).filter((zxid) => !queued(before.peers[id]).includes(zxid))
   return [
-    ...about(before.peers[id]?.synchronisation ? handedOver : [], (text) => `only queues ${text} for its log thread`),
-    ...about(lost, (text) => `loses ${text} before it is logged`),
-    ...about(hasLeft ? kept : [], (text) => `keeps ${text} in the queue of its log thread`),
+    ...describeZxids(
+      before.peers[id]?.synchronisation ? handedOver : [],
+      (text) => `only queues ${text} for its log thread`,
+    ),
+    ...describeZxids(lost, (text) => `loses ${text} before it is logged`),
+    ...describeZxids(hasLeft ? kept : [], (text) => `keeps ${text} in the queue of its log thread`),
   ]
 }
 
 /** What a server applied to its tree. With `grain: atomic`, a leader applies a transaction when it writes it. */
-export function treeNews({ before, after }: Scene, id: number): readonly string[] {
+export function describeTreeChanges({ before, after }: ZkStepContext, id: number): readonly string[] {
   const was = before.servers[id]
   const is = after.servers[id]
   const peer = after.peers[id]
-  if (was?.up === false && is?.up && peer !== undefined) return loadingNews(is, peer)
+  if (was?.up === false && is?.up && peer !== undefined) return describeLoading(is, peer)
   if (!was?.up || !is?.up || (peer === undefined && is.role === "leading")) return []
-  const last = zxidText(is.lastProcessed)
+  const last = formatZxid(is.lastProcessed)
   if ((peer?.partsApplied ?? 0) > (before.peers[id]?.partsApplied ?? 0))
     return [`applies a part of ${last} and counts all of it as applied`]
   const isSame = sameData(was.tree, is.tree)
-  if (is.lastProcessed === was.lastProcessed) return when(!isSame, `changes its tree within ${last}`)
+  if (is.lastProcessed === was.lastProcessed) return phraseIf(!isSame, `changes its tree within ${last}`)
   if (is.lastProcessed < was.lastProcessed) return [`rolls its tree back to ${last}`]
   if (counterOf(is.lastProcessed) === 0) return []
   const isKnown = holds(is, is.lastProcessed) || zxidsOf(peer?.committedLog ?? []).includes(is.lastProcessed)
@@ -43,18 +46,18 @@ export function treeNews({ before, after }: Scene, id: number): readonly string[
 }
 
 /** What a server that starts makes of its disk, if that is more than a snapshot, and how it differs from what the transactions say. */
-function loadingNews(
-  { log, snapshot, snapshotZxid, tree, lastProcessed }: Server,
+function describeLoading(
+  { log, snapshot, snapshotZxid, tree, lastProcessed }: ZkServer,
   { newerSnapshot }: Peer,
 ): readonly string[] {
   const from = newerSnapshot ?? { zxid: snapshotZxid, tree: snapshot }
   const replayed = log.filter(({ zxid }) => zxid > from.zxid && zxid <= lastProcessed)
-  const difference = differenceText(tree, treeOnDisk({ snapshot: from.tree, log: replayed }))
+  const difference = formatDifference(tree, treeOnDisk({ snapshot: from.tree, log: replayed }))
   if (replayed.length === 0 && lastProcessed === lastLogged({ log, snapshotZxid })) return []
   const words = [
-    from.zxid === 0 ? "loads an empty tree" : `loads its snapshot of ${zxidText(from.zxid)}`,
-    ...about(zxidsOf(replayed), (text) => `with ${text} from its log`),
-    ...when(difference !== undefined, `(the replay leaves ${difference})`),
+    from.zxid === 0 ? "loads an empty tree" : `loads its snapshot of ${formatZxid(from.zxid)}`,
+    ...describeZxids(zxidsOf(replayed), (text) => `with ${text} from its log`),
+    ...phraseIf(difference !== undefined, `(the replay leaves ${difference})`),
   ]
   return [words.join(" ")]
 }

@@ -6,34 +6,38 @@ import { packetActions } from "../peer/actions/names.ts"
 import type { QuorumPacket } from "../peer/messages.ts"
 import { serverProcess, type ZooKeeperState } from "../state.ts"
 import { leaderOf } from "./elections.ts"
-import { notificationWording, packetWording, sessionWording, type Wording, wordingText } from "./message-text.ts"
-import { nameOf, renamed, type Scene } from "./words.ts"
+import { formatLabel, labelNotification, labelPacket, labelSessionMessage, type MessageLabel } from "./message-text.ts"
+import { nameOf, renameServers, type ZkStepContext } from "./words.ts"
 
 /** The messages on their way. Only the requests of clients and their watch events are not routine. */
-export function messagesOf(state: ZooKeeperState, called: string): readonly Message[] {
+export function listMessages(state: ZooKeeperState, serverLabel: string): readonly Message[] {
   return [
     ...describeMessages(state.electionChannels, (vote, ends) => ({
       ...ends,
-      ...notificationWording(vote, called),
+      ...labelNotification(vote, serverLabel),
       isRoutine: true,
     })),
     ...describeMessages(state.quorumChannels, (packet, ends) => ({
       ...ends,
-      ...packetWording(packet),
+      ...labelPacket(packet),
       ...(!("client" in packet) && { isRoutine: true }),
     })),
     ...describeMessages(state.zkChannels, (message, ends) => ({
       ...ends,
-      ...sessionWording(message),
+      ...labelSessionMessage(message),
       ...(message.kind.endsWith("Response") && { isRoutine: true }),
     })),
-  ].map((message) => ({ ...message, from: renamed(message.from, called), to: renamed(message.to, called) }))
+  ].map((message) => ({
+    ...message,
+    from: renameServers(message.from, serverLabel),
+    to: renameServers(message.to, serverLabel),
+  }))
 }
 
 /** The oldest message of a channel, in words. */
 interface Arrival {
   readonly link: LinkName
-  readonly what: Wording
+  readonly what: MessageLabel
   /** Whether a reader can do without it, because the next steps show what comes of it. */
   readonly isRoutine: boolean
   /** A learner has only one leader, so the sender needs no words. */
@@ -41,40 +45,40 @@ interface Arrival {
 }
 
 /** The message that a step handled. */
-export function receipt(scene: Scene): readonly Happening[] {
-  const arrival = arrivalIn(scene)
+export function describeReceipt(context: ZkStepContext): readonly Happening[] {
+  const arrival = findArrival(context)
   if (arrival === undefined) return []
   const { link, what, isRoutine, isFromLeader } = arrival
-  const from = nameOf(splitLink(link).from, scene.called)
-  const to = nameOf(splitLink(link).to, scene.called)
+  const from = nameOf(splitLink(link).from, context.serverLabel)
+  const to = nameOf(splitLink(link).to, context.serverLabel)
   const arrow = { from, to, says: what.name }
   const sender = isFromLeader ? "" : ` from ${from}`
-  return [{ who: to, does: `receives ${wordingText(what)}${sender}`, arrow, ...(isRoutine && { isMinor: true }) }]
+  return [{ who: to, does: `receives ${formatLabel(what)}${sender}`, arrow, ...(isRoutine && { isMinor: true }) }]
 }
 
-function arrivalIn(scene: Scene): Arrival | undefined {
-  const { before, called } = scene
-  const { action, choice } = scene.step
+function findArrival(context: ZkStepContext): Arrival | undefined {
+  const { before, serverLabel } = context
+  const { action, choice } = context.step
   const { server, leader, learner, from, to, client } = choice as Readonly<Record<string, never>>
   if (action === "HandleNotification") {
-    const link = between(from, to)
+    const link = linkBetween(from, to)
     const [vote] = before.electionChannels[link] ?? []
     return (
       vote && {
         link,
-        what: notificationWording(vote, called),
+        what: labelNotification(vote, serverLabel),
         isRoutine: before.peers[Number(to)]?.state !== "looking" && vote.state !== "looking",
       }
     )
   }
   if (packetActions.includes(action)) {
-    const link = server === undefined ? between(learner, leader) : between(leaderOf(before, server), server)
+    const link = server === undefined ? linkBetween(learner, leader) : linkBetween(leaderOf(before, server), server)
     const [packet] = before.quorumChannels[link] ?? []
     return (
       packet && {
         link,
-        what: packetWording(packet),
-        isRoutine: isRoutine(packet, scene),
+        what: labelPacket(packet),
+        isRoutine: isRoutine(packet, context),
         isFromLeader: server !== undefined,
       }
     )
@@ -86,14 +90,14 @@ function arrivalIn(scene: Scene): Arrival | undefined {
       ? linkName(name, serverProcess(Number(server)))
       : linkName(serverProcess(before.zkClients[name]?.server ?? 0), name)
   const [message] = before.zkChannels[link] ?? []
-  return message && { link, what: sessionWording(message), isRoutine: false }
+  return message && { link, what: labelSessionMessage(message), isRoutine: false }
 }
 
-export const between = (from: number | null | undefined, to: number | undefined): LinkName =>
+export const linkBetween = (from: number | null | undefined, to: number | undefined): LinkName =>
   linkName(serverProcess(from ?? 0), serverProcess(to ?? 0))
 
 /** Proposals and commits for a learner that serves are routine, unless they do not fit. So is the response to UPTODATE. */
-function isRoutine(packet: QuorumPacket, { before, after, step }: Scene): boolean {
+function isRoutine(packet: QuorumPacket, { before, after, step }: ZkStepContext): boolean {
   if (before.history.quorum.illegal.length < after.history.quorum.illegal.length) return false
   const { server = 0, leader = 0, learner = 0 } = step.choice as Readonly<Record<string, number>>
   if (isEpochAck(packet)) return before.peers[leader]?.learners[learner]?.phase === "upToDate"

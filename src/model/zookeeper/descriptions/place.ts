@@ -5,31 +5,38 @@ import type { Zxid } from "../data/zxid.ts"
 import { leaderServer } from "../leaders.ts"
 import type { Vote } from "../peer/state.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { disksText } from "./commits.ts"
-import { differenceText } from "./trees.ts"
-import { asSentence, serversText, voteText, zxidText } from "./words.ts"
+import { formatDisks } from "./commits.ts"
+import { formatDifference } from "./trees.ts"
+import { asSentence, formatServers, formatVote, formatZxid } from "./words.ts"
 
 /** The usual parts of a `where` in words, with the state in which the property is violated. */
-interface Place {
+interface ViolationContext {
   readonly state: ZooKeeperState
   readonly where: Where
-  readonly called: string
+  readonly serverLabel: string
   readonly server: string
   readonly client: string
   readonly zxid: string
 }
 
-type Sentence = (place: Place) => string
+type Sentence = (place: ViolationContext) => string
 
 /** Where a property of ZooKeeper is violated, as a sentence. Undefined for other properties. */
-export function placeText(state: ZooKeeperState, where: Where, property: string, called: string): string | undefined {
+export function describeViolation(
+  state: ZooKeeperState,
+  where: Where,
+  property: string,
+  serverLabel: string,
+): string | undefined {
   const sentence = byProperty[property] ?? (mixed.includes(property) ? byWhat[String(where.what)] : undefined)
-  const server = `${called} ${where.server ?? where.leader}`
+  const server = `${serverLabel} ${where.server ?? where.leader}`
   const client = formatProcess(String(where.client))
-  return sentence && asSentence(sentence({ state, where, called, server, client, zxid: zxidIn(where.zxid) }))
+  return (
+    sentence && asSentence(sentence({ state, where, serverLabel, server, client, zxid: formatUnknownZxid(where.zxid) }))
+  )
 }
 
-const zxidIn = (part: unknown): string => zxidText(part as Zxid)
+const formatUnknownZxid = (part: unknown): string => formatZxid(part as Zxid)
 
 const byProperty: Readonly<Record<string, Sentence>> = {
   "applied-transactions-are-logged": ({ server, zxid }) =>
@@ -45,31 +52,31 @@ const byProperty: Readonly<Record<string, Sentence>> = {
   "proposals-are-settled": ({ server, zxid }) => `${server} never commits its proposal ${zxid}`,
   "epochs-are-promised-once": ({ server, where }) =>
     `${server} accepts epoch ${where.epoch}, although it has promised to follow epoch ${where.before}`,
-  "epochs-begin-with-a-majority": ({ server, where, called }) =>
+  "epochs-begin-with-a-majority": ({ server, where, serverLabel }) =>
     where.learner === undefined
       ? `${server} proposes or begins its epoch without a majority`
-      : `${server} counts the epoch acknowledgement of ${called} ${where.learner}, which has a longer history`,
+      : `${server} counts the epoch acknowledgement of ${serverLabel} ${where.learner}, which has a longer history`,
   "acknowledged-epochs-are-stored": ({ server, where }) =>
     `${server} acknowledges the leader of epoch ${where.epoch}, but its current epoch is still ${where.before}`,
-  "proposed-epochs-are-new": ({ server, where, called }) =>
-    `${server} proposes epoch ${where.epoch}, which is not new to ${called} ${where.learner}`,
-  "leaders-are-joined-when-heard": ({ server, where, called }) =>
-    `${server} keeps looking, although ${called} ${where.leader} says that it leads and has a majority in round ${where.round}`,
-  "votes-only-improve": ({ server, where, called }) =>
-    `${server} changes its vote from ${voteText(where.from as Vote, called)} to the worse ${voteText(where.to as Vote, called)}`,
+  "proposed-epochs-are-new": ({ server, where, serverLabel }) =>
+    `${server} proposes epoch ${where.epoch}, which is not new to ${serverLabel} ${where.learner}`,
+  "leaders-are-joined-when-heard": ({ server, where, serverLabel }) =>
+    `${server} keeps looking, although ${serverLabel} ${where.leader} says that it leads and has a majority in round ${where.round}`,
+  "votes-only-improve": ({ server, where, serverLabel }) =>
+    `${server} changes its vote from ${formatVote(where.from as Vote, serverLabel)} to the worse ${formatVote(where.to as Vote, serverLabel)}`,
   "majorities-have-a-leader": () => "a majority of the servers is running and connected, but has no leader",
   "syncs-are-fresh": ({ server, client, zxid }) =>
     `${server} responds to the sync of ${client} without transaction ${zxid}, which was committed before the sync`,
   "writes-keep-their-order": ({ server, client, zxid }) =>
     `${server} logs transaction ${zxid} after a write that ${client} has sent later`,
   "clients-never-go-back": ({ client, where }) =>
-    `${client} has seen the state of ${zxidIn(where.from)}, and now sees that of ${zxidIn(where.to)}`,
+    `${client} has seen the state of ${formatUnknownZxid(where.from)}, and now sees that of ${formatUnknownZxid(where.to)}`,
   "up-to-date-servers-take-every-client": ({ client, server, where }) =>
-    `${client} has seen ${zxidIn(where.seen)}, so ${server} would reject it at ${zxidIn(where.lastProcessed)}, the last committed transaction`,
+    `${client} has seen ${formatUnknownZxid(where.seen)}, so ${server} would reject it at ${formatUnknownZxid(where.lastProcessed)}, the last committed transaction`,
   "one-client-holds-the-lock": ({ where }) =>
     `${joinWithAnd((where.clients as readonly string[]).map(formatProcess))} each believe that they hold the lock`,
   "ephemerals-have-a-session": ({ server, where }) =>
-    `${server} has the ephemeral node ${where.path}, although session ${zxidIn(where.session)} has ended`,
+    `${server} has the ephemeral node ${where.path}, although session ${formatUnknownZxid(where.session)} has ended`,
   "sequential-names-are-new": ({ where }) =>
     `the leader rejects a sequential node, because the name ${where.path} that it chose exists already`,
 }
@@ -85,8 +92,8 @@ const mixed = [
   "watches-fire-once-and-first",
 ]
 
-const onMinority: Sentence = ({ state, where, called, zxid }) =>
-  `transaction ${zxid} is committed, although it is on ${disksText(state, where.zxid as Zxid, called)}`
+const onMinority: Sentence = ({ state, where, serverLabel, zxid }) =>
+  `transaction ${zxid} is committed, although it is on ${formatDisks(state, where.zxid as Zxid, serverLabel)}`
 
 const byMinority: Sentence = ({ server, where }) =>
   `${server} leads with ${where.voters} of the votes, which is not a majority`
@@ -99,25 +106,28 @@ const byWhat: Readonly<Record<string, Sentence>> = {
   "a minority commits": onMinority,
   "a minority": byMinority,
   "a minority elects": byMinority,
-  "two leaders in an epoch": ({ server, where, called }) =>
-    `${server} leads epoch ${where.epoch}, which ${called} ${where.rival} has led or accepted before`,
+  "two leaders in an epoch": ({ server, where, serverLabel }) =>
+    `${server} leads epoch ${where.epoch}, which ${serverLabel} ${where.rival} has led or accepted before`,
   back: ({ server, where }) => `${server} goes back to round ${where.round} to lead`,
-  "one zxid, two transactions": ({ where, called, zxid }) =>
-    `${serversText(pairIn(where), called)} have different transactions with the zxid ${zxid}`,
-  "a transaction is missing": ({ where, called, zxid }) =>
-    `${called} ${pairIn(where)[1]} has skipped transaction ${zxid}, which ${called} ${pairIn(where)[0]} has applied`,
-  "one zxid, two trees": (place) => `after transaction ${place.zxid}, ${treesText(place, pairIn(place.where))}`,
+  "one zxid, two transactions": ({ where, serverLabel, zxid }) =>
+    `${formatServers(pairIn(where), serverLabel)} have different transactions with the zxid ${zxid}`,
+  "a transaction is missing": ({ where, serverLabel, zxid }) =>
+    `${serverLabel} ${pairIn(where)[1]} has skipped transaction ${zxid}, which ${serverLabel} ${pairIn(where)[0]} has applied`,
+  "one zxid, two trees": (place) => `after transaction ${place.zxid}, ${formatTrees(place, pairIn(place.where))}`,
   "no leader": () => "the ensemble never gets a leader with a majority",
   "not serving": ({ server }) => `${server} never serves again`,
   "another leader": ({ server }) => `${server} continues as a second leader`,
-  "another tree": (place) => treesText(place, [leaderServer(place.state) ?? 0, Number(place.where.server)]),
+  "another tree": (place) => formatTrees(place, [leaderServer(place.state) ?? 0, Number(place.where.server)]),
   "no session": ({ client }) => `${client} never gets a session`,
   "news before the event": ({ client, where }) => `${client} sees a change of ${where.path} before its watch fires`,
   "an event without a watch": ({ client, where }) => `${client} gets an event for ${where.path} without a watch`,
 }
 
 /** How the tree of the second server differs from that of the first. */
-function treesText({ state: { servers }, called }: Place, [other = 0, id = 0]: readonly number[]): string {
-  const difference = servers[id] && servers[other] && differenceText(servers[id].tree, servers[other].tree)
-  return `${called} ${id} has ${difference}, unlike ${called} ${other}`
+function formatTrees(
+  { state: { servers }, serverLabel }: ViolationContext,
+  [other = 0, id = 0]: readonly number[],
+): string {
+  const difference = servers[id] && servers[other] && formatDifference(servers[id].tree, servers[other].tree)
+  return `${serverLabel} ${id} has ${difference}, unlike ${serverLabel} ${other}`
 }

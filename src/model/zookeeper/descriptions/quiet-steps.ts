@@ -1,10 +1,10 @@
 import type { Happening } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import { packetActions } from "../peer/actions/names.ts"
-import type { Scene } from "./words.ts"
+import type { ZkStepContext } from "./words.ts"
 
 /** What a server does, by action. */
-const ofServers: Readonly<Record<string, string>> = {
+const serverPhrases: Readonly<Record<string, string>> = {
   ApplyCommitted: "takes a committed transaction from its queue",
   ConcludeElection: "ends its election",
   ConnectToLeader: "connects to its leader",
@@ -29,18 +29,21 @@ const ofServers: Readonly<Record<string, string>> = {
   ...Object.fromEntries(packetActions.map((action) => [action, "receives a packet"])),
 }
 
-const ofClients: Readonly<Record<string, string>> = {
+const clientPhrases: Readonly<Record<string, string>> = {
   ClientConnects: "connects",
   ClientDisconnects: "loses its connection",
   ClientReceives: "receives a response or a watch event",
 }
 
 /** Describes a step that has changed nothing that the timeline shows. */
-export function quietStep({ step: { action, choice }, called }: Scene): readonly Happening[] {
+export function describeMinorStep({ step: { action, choice }, serverLabel }: ZkStepContext): readonly Happening[] {
   const { server, leader, from, to, client } = choice as Readonly<Record<string, unknown>>
   const minor = (who: string, does: string | undefined): readonly Happening[] =>
     does === undefined ? [] : [{ who, does, isMinor: true }]
   if (action === "RemoveEphemerals") return minor("the leader", "removes the nodes of a session that has ended")
-  if (action in ofClients) return minor(formatProcess(String(client)), ofClients[action])
-  return minor(`${called} ${server ?? leader ?? (action === "HandleNotification" ? to : from)}`, ofServers[action])
+  if (action in clientPhrases) return minor(formatProcess(String(client)), clientPhrases[action])
+  return minor(
+    `${serverLabel} ${server ?? leader ?? (action === "HandleNotification" ? to : from)}`,
+    serverPhrases[action],
+  )
 }

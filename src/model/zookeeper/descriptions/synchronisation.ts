@@ -2,10 +2,10 @@ import { linkName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
 import { holds } from "../servers.ts"
 import { serverProcess } from "../state.ts"
-import { about, type Scene, when, zxidsOf, zxidText } from "./words.ts"
+import { describeZxids, formatZxid, phraseIf, type ZkStepContext, zxidsOf } from "./words.ts"
 
 /** The last transaction of a learner, from which its leader works out what to send, and what is missing in that. */
-export function planNews({ before, after, step, called }: Scene, id: number): readonly string[] {
+export function describePlan({ before, after, step, serverLabel }: ZkStepContext, id: number): readonly string[] {
   const { leader, learner } = step.choice as { readonly leader: number; readonly learner: number }
   const server = before.servers[id]
   const peer = before.peers[id]
@@ -22,13 +22,13 @@ export function planNews({ before, after, step, called }: Scene, id: number): re
   const skipped = before.history.zkCommitted.filter((zxid) => zxid > last && !sent.includes(zxid))
   const isPartial = packets.some(({ kind }) => kind === "DIFF" || kind === "TRUNC")
   return [
-    `finds ${called} ${learner} at ${zxidText(last)}${remark}`,
-    ...about(isPartial ? skipped : [], (text) => `leaves out the committed ${text}`),
+    `finds ${serverLabel} ${learner} at ${formatZxid(last)}${remark}`,
+    ...describeZxids(isPartial ? skipped : [], (text) => `leaves out the committed ${text}`),
   ]
 }
 
 /** Whether a learner has received NEWLEADER, and has more to do before it responds. */
-export function newLeaderNews({ after, step }: Scene, id: number): readonly string[] {
+export function describeNewLeader({ after, step }: ZkStepContext, id: number): readonly string[] {
   const isReceiver = step.action === "HandleNewLeader" && (step.choice as { readonly server: number }).server === id
-  return when(isReceiver && (after.peers[id]?.synchronisation?.newLeader?.length ?? 0) > 0, "has not responded yet")
+  return phraseIf(isReceiver && (after.peers[id]?.synchronisation?.newLeader?.length ?? 0) > 0, "has not responded yet")
 }

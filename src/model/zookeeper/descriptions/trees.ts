@@ -1,10 +1,10 @@
 import { sameData } from "../../../engine/data.ts"
 import { joinWithAnd } from "../../story-parts.ts"
-import type { Tree, Znode } from "../state.ts"
-import { zxidText } from "./words.ts"
+import type { DataTree, Znode } from "../state.ts"
+import { formatZxid } from "./words.ts"
 
 /** The first way in which a tree differs from another: `/nodes with pzxid 1:3 instead of 1:4`. */
-export function differenceText(tree: Tree, other: Tree): string | undefined {
+export function formatDifference(tree: DataTree, other: DataTree): string | undefined {
   const names = namesIn(tree)
   const others = namesIn(other)
   const extra = names.find((name) => !others.includes(name))
@@ -13,26 +13,26 @@ export function differenceText(tree: Tree, other: Tree): string | undefined {
   if (missing !== undefined) return `no ${missing}`
   for (const [path, node] of Object.entries(tree.nodes)) {
     const counterpart = other.nodes[path]
-    if (counterpart && !sameData(node, counterpart)) return `${path} with ${fieldsText(node, counterpart)}`
+    if (counterpart && !sameData(node, counterpart)) return `${path} with ${formatFields(node, counterpart)}`
   }
   return undefined
 }
 
-const namesIn = ({ nodes, sessions }: Tree): readonly string[] => [
+const namesIn = ({ nodes, sessions }: DataTree): readonly string[] => [
   ...Object.keys(nodes).map((path) => `node ${path}`),
-  ...Object.keys(sessions).map((id) => `session ${zxidText(Number(id))}`),
+  ...Object.keys(sessions).map((id) => `session ${formatZxid(Number(id))}`),
 ]
 
 /** The fields of a node that a reader can compare, each as its name and its value. */
 const fields: Readonly<Record<string, (node: Znode) => string | number>> = {
   version: ({ version }) => version,
   "child counter": ({ creates }) => creates,
-  czxid: ({ czxid }) => zxidText(czxid),
-  mzxid: ({ mzxid }) => zxidText(mzxid),
-  pzxid: ({ pzxid }) => zxidText(pzxid),
+  czxid: ({ czxid }) => formatZxid(czxid),
+  mzxid: ({ mzxid }) => formatZxid(mzxid),
+  pzxid: ({ pzxid }) => formatZxid(pzxid),
 }
 
-const fieldsText = (node: Znode, other: Znode): string =>
+const formatFields = (node: Znode, other: Znode): string =>
   joinWithAnd(
     Object.entries(fields)
       .filter(([, read]) => read(node) !== read(other))

@@ -4,45 +4,49 @@ import type { ProcessName } from "../../network/state.ts"
 import { joinWithAnd } from "../../story-parts.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
 import type { Vote } from "../peer/state.ts"
-import type { Txn, ZooKeeperState } from "../state.ts"
+import type { ZkTxn, ZooKeeperState } from "../state.ts"
 
 /** A step with the states around it, and what the timeline calls a server: `server`, or `ZooKeeper` beside brokers. */
-export interface Scene {
+export interface ZkStepContext {
   readonly before: ZooKeeperState
   readonly after: ZooKeeperState
   readonly step: Step
-  readonly called: string
+  readonly serverLabel: string
 }
 
 export const serverIds = ({ servers }: ZooKeeperState): readonly number[] => Object.keys(servers).map(Number)
 
 /** `server 1`, `servers 1 and 3` */
-export const serversText = (ids: readonly number[], called: string): string =>
-  `${called}${ids.length > 1 && called === "server" ? "s" : ""} ${joinWithAnd(ids)}`
+export const formatServers = (ids: readonly number[], serverLabel: string): string =>
+  `${serverLabel}${ids.length > 1 && serverLabel === "server" ? "s" : ""} ${joinWithAnd(ids)}`
 
 /** `1:3` for the third transaction of epoch 1. */
-export const zxidText = (zxid: Zxid): string => `${epochOf(zxid)}:${counterOf(zxid)}`
+export const formatZxid = (zxid: Zxid): string => `${epochOf(zxid)}:${counterOf(zxid)}`
 
-const zxidsText = (zxids: readonly Zxid[]): string => joinWithAnd(zxids.map(zxidText))
+const formatZxids = (zxids: readonly Zxid[]): string => joinWithAnd(zxids.map(formatZxid))
 
-export const zxidsOf = (txns: readonly Txn[]): readonly Zxid[] => txns.map(({ zxid }) => zxid)
+export const zxidsOf = (txns: readonly ZkTxn[]): readonly Zxid[] => txns.map(({ zxid }) => zxid)
 
 /** What votes are compared by: `(epoch 2, 1:3)`. */
-export const rankText = ({ epoch, zxid }: Pick<Vote, "epoch" | "zxid">): string => `(epoch ${epoch}, ${zxidText(zxid)})`
+export const formatRank = ({ epoch, zxid }: Pick<Vote, "epoch" | "zxid">): string =>
+  `(epoch ${epoch}, ${formatZxid(zxid)})`
 
 /** `server 2 (epoch 2, 1:3)` */
-export const voteText = (vote: Vote, called: string): string => `${called} ${vote.leader} ${rankText(vote)}`
+export const formatVote = (vote: Vote, serverLabel: string): string =>
+  `${serverLabel} ${vote.leader} ${formatRank(vote)}`
 
 /** A phrase about some transactions, if there are any. */
-export const about = (zxids: readonly Zxid[], phrase: (text: string) => string): readonly string[] =>
-  zxids.length === 0 ? [] : [phrase(zxidsText(zxids))]
+export const describeZxids = (zxids: readonly Zxid[], phrase: (text: string) => string): readonly string[] =>
+  zxids.length === 0 ? [] : [phrase(formatZxids(zxids))]
 
 export const asSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
-export const when = (isSo: boolean, phrase: string): readonly string[] => (isSo ? [phrase] : [])
+export const phraseIf = (condition: boolean, phrase: string): readonly string[] => (condition ? [phrase] : [])
 
 /** A text about processes, with servers named as this timeline names them. */
-export const renamed = (text: string, called: string): string => text.replaceAll(/ZooKeeper(?= \d)/g, called)
+export const renameServers = (text: string, serverLabel: string): string =>
+  text.replaceAll(/ZooKeeper(?= \d)/g, serverLabel)
 
 /** `server 1` for `zk1` */
-export const nameOf = (process: ProcessName, called: string): string => renamed(formatProcess(process), called)
+export const nameOf = (process: ProcessName, serverLabel: string): string =>
+  renameServers(formatProcess(process), serverLabel)

@@ -2,17 +2,17 @@ import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { counterOf } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
-import type { Txn, ZooKeeperDraft } from "../state.ts"
+import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { isForwarding, sendToLeader, sendToLearner, takeFinishedSyncs } from "./connections.ts"
 import { addToCommittedLog, appendToLog } from "./database.ts"
-import { isQuorum, isVoter, peerOf, withoutAnswer } from "./peers.ts"
+import { isQuorum, isVoter, peerOf, withoutRequestResult } from "./peers.ts"
 import { isClientWaiting, recordResult } from "./pending-requests.ts"
 
 /** A leader proposes a transaction: it sends it to its followers and writes it to its own log. */
-export function propose(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number, txn: Txn): void {
+export function propose(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number, txn: ZkTxn): void {
   const peer = peerOf(draft, leader)
   peer.outstanding.push(castDraft({ txn, acks: [] }))
   draft.history.quorum.before[txn.zxid] = peer.lastProposed
@@ -24,8 +24,8 @@ export function propose(draft: ZooKeeperDraft, ensemble: Ensemble, leader: numbe
 }
 
 /** Queues a transaction for the server's log thread. With `grain: zab` it is written at once. */
-export function queueForLog(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, txn: Txn): void {
-  peerOf(draft, id).logQueue.push(castDraft(withoutAnswer(txn)))
+export function queueForLog(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
+  peerOf(draft, id).logQueue.push(castDraft(withoutRequestResult(txn)))
   if (ensemble.behaviour.grain === "zab") logNext(draft, ensemble, id)
 }
 
@@ -33,9 +33,9 @@ export function queueForLog(draft: ZooKeeperDraft, ensemble: Ensemble, id: numbe
  * The log thread writes the next transaction, and then the server acknowledges it: a leader to itself, a follower to
  * its leader.
  */
-export function logNext(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function logNext(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const peer = peerOf(draft, id)
-  const txn: Txn | undefined = fromDraft(peer.logQueue[0])
+  const txn: ZkTxn | undefined = fromDraft(peer.logQueue[0])
   if (txn === undefined) return
   peer.logQueue.shift()
   appendToLog(draft, ensemble.behaviour, id, txn)
@@ -47,7 +47,13 @@ export function logNext(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): 
  * A leader counts an acknowledgement and commits proposals strictly in order. Late acknowledgements change nothing. A
  * zxid with counter 0 acknowledges a new epoch and not a proposal.
  */
-export function acknowledge(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number, by: number, zxid: number): void {
+export function acknowledge(
+  draft: ZooKeeperDraft,
+  ensemble: EnsembleSetup,
+  leader: number,
+  by: number,
+  zxid: number,
+): void {
   if (counterOf(zxid) === 0) return
   const peer = peerOf(draft, leader)
   const proposal = peer.outstanding.find(({ txn }) => txn.zxid === zxid)
@@ -61,9 +67,9 @@ export function acknowledge(draft: ZooKeeperDraft, ensemble: Ensemble, leader: n
   }
 }
 
-function commitNext(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+function commitNext(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const peer = peerOf(draft, leader)
-  const txn: Txn | undefined = fromDraft(peer.outstanding[0]?.txn)
+  const txn: ZkTxn | undefined = fromDraft(peer.outstanding[0]?.txn)
   if (txn === undefined) return
   peer.outstanding.shift()
   peer.lastCommitted = txn.zxid
@@ -81,7 +87,7 @@ function commitNext(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): 
 }
 
 /** Queues a committed transaction for the thread that applies it. With `grain: zab` it is applied at once. */
-export function queueForApplying(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, txn: Txn): void {
+export function queueForApplying(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
   peerOf(draft, id).commitQueue.push(castDraft(txn))
   if (ensemble.behaviour.grain === "zab") applyNext(draft, ensemble.behaviour, id)
 }
@@ -89,12 +95,12 @@ export function queueForApplying(draft: ZooKeeperDraft, ensemble: Ensemble, id: 
 /** A server applies the next committed transaction and keeps it for learners that are slightly behind. */
 export function applyNext(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
   const peer = peerOf(draft, id)
-  const txn: Txn | undefined = fromDraft(peer.commitQueue[0])
+  const txn: ZkTxn | undefined = fromDraft(peer.commitQueue[0])
   if (txn === undefined) return
   if (stopsWithinMulti(draft, behaviour, id, txn)) return
   peer.commitQueue.shift()
   applyIfNew(draft, behaviour, id, txn)
-  addToCommittedLog(draft, behaviour, id, withoutAnswer(txn))
+  addToCommittedLog(draft, behaviour, id, withoutRequestResult(txn))
   if (txn.answers?.server === id) recordResult(draft, behaviour, id, txn.answers, txn.session?.id ?? null)
   if (peer.state === "leading") return
   for (const { client } of takeFinishedSyncs(draft, id, txn.zxid))
@@ -102,7 +108,7 @@ export function applyNext(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, 
 }
 
 /** Applies a transaction unless the tree already contains it, as a snapshot taken during the proposal can. */
-export function applyIfNew(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txn: Txn): void {
+export function applyIfNew(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txn: ZkTxn): void {
   if (txn.zxid <= serverOf(draft, id).lastProcessed) return
   const requester =
     txn.answers?.server === id && isClientWaiting(draft, id, txn.answers.client) ? txn.answers.client : null
@@ -110,7 +116,8 @@ export function applyIfNew(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour,
 }
 
 /** A transaction as a learner receives it: only the server that forwarded the request also receives its result. */
-const txnFor = (learner: number, txn: Txn): Txn => (txn.answers?.server === learner ? txn : withoutAnswer(txn))
+const txnFor = (learner: number, txn: ZkTxn): ZkTxn =>
+  txn.answers?.server === learner ? txn : withoutRequestResult(txn)
 
 /** The learners to which a leader sends its proposals, in order of their numbers. */
 function learnersToForwardTo(draft: ZooKeeperDraft, leader: number): readonly number[] {
@@ -128,7 +135,7 @@ function stopsWithinMulti(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
-  { parts = [], ...txn }: Txn,
+  { parts = [], ...txn }: ZkTxn,
 ): boolean {
   if (behaviour.multiProgress === "whole" || behaviour.grain !== "server") return false
   const peer = peerOf(draft, id)

@@ -7,7 +7,7 @@ import type { Model } from "../../../engine/model.ts"
 import { receive, request } from "../client/client.ts"
 import { canConnect } from "../client/connection.ts"
 import { zooKeeperConfig } from "../config.ts"
-import type { Operation } from "../data/operations.ts"
+import type { ZkOperation } from "../data/operations.ts"
 import { zooKeeper } from "../model.ts"
 import type { ZooKeeperState } from "../state.ts"
 import { packetActions, threadActions } from "./actions/names.ts"
@@ -28,12 +28,12 @@ const modelOf = (given: Given = {}): Model<ZooKeeperState> =>
 
 const model = modelOf()
 const one = "client1"
-const set: Operation = { op: "setData", path: "/shared", data: "new", version: -1 }
-const get: Operation = { op: "getData", path: "/shared" }
-const stale: Operation = { op: "setData", path: "/shared", data: "never", version: 7 }
+const set: ZkOperation = { op: "setData", path: "/shared", data: "new", version: -1 }
+const get: ZkOperation = { op: "getData", path: "/shared" }
+const stale: ZkOperation = { op: "setData", path: "/shared", data: "never", version: 7 }
 
 /** A client asks, one request for each operation. */
-const send = (state: ZooKeeperState, client: string, ...operations: readonly Operation[]) =>
+const send = (state: ZooKeeperState, client: string, ...operations: readonly ZkOperation[]) =>
   produce(state, (draft) => {
     for (const operation of operations) request(draft, client, [operation], operation.op)
   })
@@ -83,8 +83,8 @@ describe("the requests of a session", () => {
   })
 
   test("are checked against proposals that are not applied yet", () => {
-    const first: Operation = { ...set, version: 0 }
-    const second: Operation = { ...set, version: 1 }
+    const first: ZkOperation = { ...set, version: 0 }
+    const second: ZkOperation = { ...set, version: 1 }
     const sent = settle(model, serve(model, send(model.initial, one, first, second), 1), "ApplyCommitted")
     expect(received(settle(model, sent))).toMatchObject([{ results: [{ ok: true }] }, { results: [{ version: 2 }] }])
   })
@@ -154,7 +154,7 @@ describe("a sync", () => {
 })
 
 describe("a session", () => {
-  const create: Operation = { op: "create", path: "/nodes/mine", data: null, ephemeral: true }
+  const create: ZkOperation = { op: "create", path: "/nodes/mine", data: null, ephemeral: true }
   const owning = settle(model, serve(model, send(model.initial, one, create), 1))
 
   test("is opened by a transaction, and its client is connected once the server has applied it", () => {

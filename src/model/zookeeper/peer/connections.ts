@@ -3,9 +3,9 @@ import { connected, drop, send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
-import { serverProcess, type Txn, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
+import { serverProcess, type ZkTxn, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 import type { QuorumPacket } from "./messages.ts"
-import { peerOf, withoutAnswer } from "./peers.ts"
+import { peerOf, withoutRequestResult } from "./peers.ts"
 import type { LearnerHandler, PendingSync } from "./state.ts"
 
 /** Whether a learner considers its connection to this leader open. Packets may still be lost on it. */
@@ -62,11 +62,11 @@ function forgetRequests(draft: ZooKeeperDraft, leader: number, learner: number):
   const peer = peerOf(draft, leader)
   if (peer.syncs.some(({ server }) => server === learner))
     peer.syncs = peer.syncs.filter(({ server }) => server !== learner)
-  const isOf = ({ answers }: Txn) => answers?.server === learner
+  const isOf = ({ answers }: ZkTxn) => answers?.server === learner
   if (peer.outstanding.some(({ txn }) => isOf(txn)))
     peer.outstanding = castDraft(
       peer.outstanding.map(({ txn, acks }) => ({
-        txn: isOf(txn) ? withoutAnswer(fromDraft(txn)) : fromDraft(txn),
+        txn: isOf(txn) ? withoutRequestResult(fromDraft(txn)) : fromDraft(txn),
         acks: [...acks],
       })),
     )

@@ -3,7 +3,7 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { applyTxn, fromDraft, itemsFromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
 import { serverOf } from "../servers.ts"
-import type { Tree, Txn, ZooKeeperDraft } from "../state.ts"
+import type { DataTree, ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { peerOf } from "./peers.ts"
 import { replayLog } from "./replay-log.ts"
 import type { NewerSnapshot } from "./state.ts"
@@ -13,7 +13,7 @@ export function addToCommittedLog(
   draft: ZooKeeperDraft,
   { commitLogCount }: ZooKeeperBehaviour,
   id: number,
-  txn: Txn,
+  txn: ZkTxn,
 ): void {
   const peer = peerOf(draft, id)
   peer.committedLog = castDraft([...itemsFromDraft(peer.committedLog), txn].slice(-commitLogCount))
@@ -54,7 +54,7 @@ export function fastForward(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour
 }
 
 /** Writes a transaction to the log, and takes a snapshot once the log is long. */
-export function appendToLog(draft: ZooKeeperDraft, { snapCount }: ZooKeeperBehaviour, id: number, txn: Txn): void {
+export function appendToLog(draft: ZooKeeperDraft, { snapCount }: ZooKeeperBehaviour, id: number, txn: ZkTxn): void {
   const server = serverOf(draft, id)
   server.log = castDraft([...fromDraft(server.log), txn])
   if (server.log.length > snapCount) takeSnapshot(draft, id)
@@ -70,7 +70,7 @@ export function takeSnapshot(draft: ZooKeeperDraft, id: number): void {
 }
 
 /** Replaces a server's snapshot, and drops its log up to the zxid that the new snapshot claims. */
-export function writeSnapshot(draft: ZooKeeperDraft, id: number, tree: Tree, of: Zxid): void {
+export function writeSnapshot(draft: ZooKeeperDraft, id: number, tree: DataTree, of: Zxid): void {
   const server = serverOf(draft, id)
   server.snapshot = castDraft(tree)
   server.snapshotZxid = of

@@ -1,6 +1,6 @@
 import { castDraft } from "immer"
 import { drop } from "../../network/channels.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import { serverProcess, type ZooKeeperDraft } from "../state.ts"
 import { loseConnection, sendToLeader, sendToLearner } from "./connections.ts"
@@ -43,7 +43,7 @@ export function connectToLeader(draft: ZooKeeperDraft, id: number): void {
 /** Once a quorum has connected, the leader proposes an epoch. A learner that connects later gets the same one. */
 export function handleFollowerInfo(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   learner: number,
   epoch: number,
@@ -70,7 +70,7 @@ export function handleFollowerInfo(
  * An elected server begins to lead: it writes a snapshot. If it is a quorum on its own, it continues without waiting for
  * learners.
  */
-export function beginLeading(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+export function beginLeading(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   writeLeadersSnapshot(draft, ensemble.behaviour, leader)
   if (ensemble.behaviour.election === "oracleWithEpoch") return
   if (!isQuorum(ensemble, "electionQuorum", leader, (id) => id === leader)) return
@@ -79,7 +79,7 @@ export function beginLeading(draft: ZooKeeperDraft, ensemble: Ensemble, leader: 
 }
 
 /** A leader proposes an epoch above all that it and its learners have accepted (`Leader.getEpochToPropose`). */
-function proposeEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+function proposeEpoch(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const peer = peerOf(draft, leader)
   const server = serverOf(draft, leader)
   const accepted = Object.values(peer.learners).map(({ acceptedEpoch }) => acceptedEpoch)
@@ -91,7 +91,7 @@ function proposeEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number)
 }
 
 /** A learner accepts the epoch of its leader, or leaves the leader if it has accepted a later one. */
-export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
+export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, epoch: number): void {
   const server = serverOf(draft, id)
   if (epoch < server.acceptedEpoch && !acceptsEarlierEpoch(ensemble)) {
     returnToLooking(draft, ensemble, id)
@@ -109,7 +109,7 @@ export function handleLeaderInfo(draft: ZooKeeperDraft, ensemble: Ensemble, id: 
 }
 
 /** A learner fails to write an epoch to disk, and leaves its leader. */
-export function failToWriteEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
+export function failToWriteEpoch(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, epoch: number): void {
   returnToLooking(draft, ensemble, id)
   if (setsEpochBeforeWriting(ensemble)) keepUnwrittenEpoch(draft, id, epoch)
 }
@@ -120,7 +120,7 @@ export function failToWriteEpoch(draft: ZooKeeperDraft, ensemble: Ensemble, id: 
  */
 export function handleAckEpoch(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   learner: number,
   currentEpoch: number | null,
@@ -145,7 +145,7 @@ export function handleAckEpoch(
   if (isQuorum(ensemble, "electionQuorum", leader, hasPromised)) beginSynchronisation(draft, ensemble, leader)
 }
 
-function beginSynchronisation(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+function beginSynchronisation(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const peer = peerOf(draft, leader)
   peer.phase = "synchronisation"
   serverOf(draft, leader).currentEpoch = peer.proposedEpoch ?? 0
@@ -155,7 +155,7 @@ function beginSynchronisation(draft: ZooKeeperDraft, ensemble: Ensemble, leader:
 /** All of discovery in one step, for `election: oracleWithEpoch`. */
 export function agreeOnEpoch(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   others: readonly number[],
 ): void {
@@ -183,4 +183,4 @@ export function agreeOnEpoch(
 }
 
 /** A fix that no release has: a leader steps down for a learner that would reject its epoch. */
-const yieldsToLaterEpoch = ({ behaviour }: Ensemble): boolean => behaviour.laterAcceptedEpoch === "stepsDown"
+const yieldsToLaterEpoch = ({ behaviour }: EnsembleSetup): boolean => behaviour.laterAcceptedEpoch === "stepsDown"

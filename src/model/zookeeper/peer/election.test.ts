@@ -6,7 +6,7 @@ import { type ZooKeeperBehaviour, zooKeeperBehaviour } from "../behaviour/index.
 import { type ZooKeeperConfig, zooKeeperConfig } from "../config.ts"
 import { zooKeeper } from "../model.ts"
 import type { ZooKeeperState } from "../state.ts"
-import { type Elector, electionAfter, newElection, replyTo } from "./election.ts"
+import { type Elector, newElection, processNotification, replyTo } from "./election.ts"
 import type { Notification } from "./messages.ts"
 import type { Election, Vote } from "./state.ts"
 
@@ -30,11 +30,11 @@ const settled = (state: "following" | "leading", leader: number, round = 1): Not
 })
 type Arrival = readonly [from: number, notification: Notification]
 const receiving = (who: Elector, from: Election, ...arrivals: readonly Arrival[]) =>
-  arrivals.reduce((outcome, [from, one]) => electionAfter(who, outcome.election, from, one), {
+  arrivals.reduce((outcome, [from, one]) => processNotification(who, outcome.election, from, one), {
     election: from,
     isVoteNew: false,
     found: null,
-  } as ReturnType<typeof electionAfter>)
+  } as ReturnType<typeof processNotification>)
 
 describe("a looking server", () => {
   const one = elector(1)

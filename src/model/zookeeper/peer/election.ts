@@ -1,4 +1,4 @@
-import { type Ensemble, seatedIn } from "../ensemble.ts"
+import { type EnsembleSetup, getVoters } from "../ensemble.ts"
 import { keepsQuorum, mayLead } from "../quorums.ts"
 import {
   comparesWholeVotes,
@@ -17,20 +17,20 @@ import { beats } from "./vote.ts"
 export interface Elector {
   readonly id: number
   readonly own: Vote | null
-  readonly ensemble: Ensemble
+  readonly ensemble: EnsembleSetup
 }
 
 /**
  * What a notification leads to: the new state of the election, whether the server has a new vote to announce, and the
  * leader that it has found.
  */
-export interface Outcome {
+export interface NotificationOutcome {
   readonly election: Election
   readonly isVoteNew: boolean
   readonly found: ReceivedVote | null
 }
 
-const unchanged = (election: Election): Outcome => ({ election, isVoteNew: false, found: null })
+const unchanged = (election: Election): NotificationOutcome => ({ election, isVoteNew: false, found: null })
 
 /** A server enters a new round and votes for itself. */
 export function newElection(elector: Elector, round: number, formerVote: Vote | null): Election {
@@ -45,19 +45,24 @@ export const notificationOf = ({ round, vote }: Election): Notification => ({ st
  * A looking server receives a notification (`FastLeaderElection.lookForLeader`). If a quorum already agrees with its
  * vote, it only waits for a better vote and ignores everything else. Notifications from observers are ignored.
  */
-export function electionAfter(elector: Elector, election: Election, from: number, notification: Notification): Outcome {
+export function processNotification(
+  elector: Elector,
+  election: Election,
+  from: number,
+  notification: Notification,
+): NotificationOutcome {
   const { vote } = notification
   if (vote === null || !isVoter(elector.ensemble, from)) return unchanged(election)
   const incoming: ReceivedVote = { ...notification, vote }
   if (election.isDecided && !isBetter(elector, vote, election.vote)) return unchanged(election)
   const awake = election.isDecided ? { ...election, isDecided: false } : election
-  if (incoming.state === "looking") return afterLookingServer(elector, awake, from, incoming)
-  return incoming.state === "observing" ? unchanged(awake) : afterSettledServer(elector, awake, from, incoming)
+  if (incoming.state === "looking") return processLookingVote(elector, awake, from, incoming)
+  return incoming.state === "observing" ? unchanged(awake) : processSettledVote(elector, awake, from, incoming)
 }
 
 /** Whether a vote is better than another one, or than none. A vote for a server with weight 0 never is. */
 export const isBetter = ({ ensemble }: Elector, vote: Vote, than: Vote | null): boolean =>
-  mayLead(seatedIn(ensemble), vote.leader) &&
+  mayLead(getVoters(ensemble), vote.leader) &&
   (than === null || beats(vote, than, ensemble.behaviour, ensemble.replacedRules))
 
 /**
@@ -65,7 +70,12 @@ export const isBetter = ({ ensemble }: Elector, vote: Vote, than: Vote | null): 
  * enters it, forgets the votes it has received, and takes the better of the other's vote and its own. Earlier round: it
  * ignores the notification. Same round: it counts the vote, and adopts it if it is better.
  */
-function afterLookingServer(elector: Elector, election: Election, from: number, incoming: ReceivedVote): Outcome {
+function processLookingVote(
+  elector: Elector,
+  election: Election,
+  from: number,
+  incoming: ReceivedVote,
+): NotificationOutcome {
   const { own, id, ensemble } = elector
   const hasNoVote = own === null && isVoter(ensemble, id)
   if (incoming.round < election.round || hasNoVote) return unchanged(election)
@@ -108,9 +118,14 @@ export function mayDecide({ ensemble }: Elector, { round, vote, received }: Elec
  * from any round, together with those of other servers that follow or lead. A quorum is enough if the leader itself has
  * said that it leads (rule zookeeper.established-leader).
  */
-function afterSettledServer(elector: Elector, election: Election, from: number, incoming: ReceivedVote): Outcome {
+function processSettledVote(
+  elector: Elector,
+  election: Election,
+  from: number,
+  incoming: ReceivedVote,
+): NotificationOutcome {
   const { ensemble } = elector
-  const found: Outcome = { election, isVoteNew: false, found: incoming }
+  const found: NotificationOutcome = { election, isVoteNew: false, found: incoming }
   let { received } = election
   if (incoming.round === election.round) {
     if (endsWithAnyLeader(ensemble, incoming)) return found
@@ -125,7 +140,7 @@ function afterSettledServer(elector: Elector, election: Election, from: number, 
   const isFollowed =
     leader === elector.id
       ? agree(ensemble, outOfElection, incoming)
-      : keepsQuorum(ensemble, seatedIn(ensemble), leader, isWithLeader)
+      : keepsQuorum(ensemble, getVoters(ensemble), leader, isWithLeader)
   if (isFollowed && isKnownToLead(elector, election, outOfElection, incoming)) return found
   return { election: { ...election, received, outOfElection }, isVoteNew: false, found: null }
 }
@@ -146,7 +161,11 @@ function isKnownToLead(
 }
 
 /** Whether a quorum of the received votes equals this one. */
-const agree = (ensemble: Ensemble, votes: Readonly<Record<number, ReceivedVote>>, incoming: ReceivedVote): boolean =>
+const agree = (
+  ensemble: EnsembleSetup,
+  votes: Readonly<Record<number, ReceivedVote>>,
+  incoming: ReceivedVote,
+): boolean =>
   isQuorum(
     ensemble,
     "electionQuorum",
@@ -158,7 +177,7 @@ const agree = (ensemble: Ensemble, votes: Readonly<Record<number, ReceivedVote>>
  * Whether two votes are equal (`Vote.equals`). For servers that follow or lead only the leader and its epoch count,
  * because they may have found it in different rounds and with different zxids.
  */
-function isSame(ensemble: Ensemble, a: ReceivedVote, b: ReceivedVote): boolean {
+function isSame(ensemble: EnsembleSetup, a: ReceivedVote, b: ReceivedVote): boolean {
   if (a.vote.leader !== b.vote.leader || a.vote.epoch !== b.vote.epoch) return false
   const isSettled = a.state !== "looking" && b.state !== "looking"
   return (isSettled && !comparesWholeVotes(ensemble)) || (a.vote.zxid === b.vote.zxid && a.round === b.round)
@@ -170,7 +189,7 @@ function isSame(ensemble: Ensemble, a: ReceivedVote, b: ReceivedVote): boolean {
  * looking, or is in a later round.
  */
 export function replyTo(
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   state: Notification["state"],
   election: Election,
   from: number,

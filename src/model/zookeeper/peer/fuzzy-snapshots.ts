@@ -1,7 +1,7 @@
 import { castDraft } from "immer"
-import { children, fromDraft } from "../data/tree.ts"
+import { fromDraft, listChildren } from "../data/tree.ts"
 import { serverOf } from "../servers.ts"
-import type { Path, Tree, Znode, ZooKeeperDraft } from "../state.ts"
+import type { DataTree, Znode, ZnodePath, ZooKeeperDraft } from "../state.ts"
 import { writeSnapshot } from "./database.ts"
 import { peerOf } from "./peers.ts"
 
@@ -9,10 +9,10 @@ import { peerOf } from "./peers.ts"
  * Begins a snapshot while other threads keep working. It claims the zxid of the last applied transaction. Some nodes
  * are written now, each with the names of its current children.
  */
-export function beginSnapshot(draft: ZooKeeperDraft, id: number, paths: readonly Path[]): void {
+export function beginSnapshot(draft: ZooKeeperDraft, id: number, paths: readonly ZnodePath[]): void {
   const server = serverOf(draft, id)
-  const tree: Tree = fromDraft(server.tree)
-  const nodes: Record<Path, Znode> = {}
+  const tree: DataTree = fromDraft(server.tree)
+  const nodes: Record<ZnodePath, Znode> = {}
   for (const path of paths) if (tree.nodes[path] !== undefined) nodes[path] = tree.nodes[path]
   const listed = paths.length === 0 ? ["/"] : Object.keys(nodes).flatMap((path) => childrenOf(tree, path))
   peerOf(draft, id).serialisation = castDraft({
@@ -31,8 +31,8 @@ export function finishSnapshot(draft: ZooKeeperDraft, id: number): void {
   const { serialisation } = peerOf(draft, id)
   if (serialisation === null) return
   const { zxid, nodes: written, listed, sessions } = fromDraft(serialisation)
-  const tree: Tree = fromDraft(serverOf(draft, id).tree)
-  const nodes: Record<Path, Znode> = { ...written }
+  const tree: DataTree = fromDraft(serverOf(draft, id).tree)
+  const nodes: Record<ZnodePath, Znode> = { ...written }
   for (const [path, znode] of Object.entries(tree.nodes))
     if (written[path] === undefined && listed.some((top) => isWithin(path, top))) nodes[path] = znode
   if (zxid >= serverOf(draft, id).snapshotZxid)
@@ -40,7 +40,7 @@ export function finishSnapshot(draft: ZooKeeperDraft, id: number): void {
   peerOf(draft, id).serialisation = null
 }
 
-const childrenOf = (tree: Tree, path: Path): Path[] =>
-  children(tree, path).map((name) => (path === "/" ? `/${name}` : `${path}/${name}`))
+const childrenOf = (tree: DataTree, path: ZnodePath): ZnodePath[] =>
+  listChildren(tree, path).map((name) => (path === "/" ? `/${name}` : `${path}/${name}`))
 
-const isWithin = (path: Path, top: Path): boolean => path === top || top === "/" || path.startsWith(`${top}/`)
+const isWithin = (path: ZnodePath, top: ZnodePath): boolean => path === top || top === "/" || path.startsWith(`${top}/`)

@@ -1,10 +1,10 @@
 import type { ProcessName } from "../../network/state.ts"
-import type { Result } from "../data/operations.ts"
-import type { Prepared } from "../data/prepare.ts"
+import type { ZkResult } from "../data/operations.ts"
+import type { PreparedZkTxn } from "../data/prepare.ts"
 import { emptyTree, fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
-import type { SessionId, Tree, Txn, ZooKeeperDraft } from "../state.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
+import type { DataTree, SessionId, ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { propose } from "./broadcast.ts"
 import { sendToLearner } from "./connections.ts"
 import type { LeaderRequest } from "./messages.ts"
@@ -18,7 +18,7 @@ import { prepareOperation } from "./prepare-operation.ts"
  */
 export function prepareRequest(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   from: number,
   client: ProcessName,
@@ -39,7 +39,7 @@ function prepareSession(
   from: number,
   client: ProcessName,
   zxid: Zxid,
-): Prepared {
+): PreparedZkTxn {
   peerOf(draft, leader).owners[zxid] = from
   return { txn: { zxid, changes: {}, session: { id: zxid, opened: { client } } }, result: { ok: true } }
 }
@@ -47,11 +47,11 @@ function prepareSession(
 /** Each session belongs to one server. The leader rejects requests that come through another one. */
 function prepareChange(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   from: number,
   { session, operation }: Exclude<LeaderRequest, "createSession">,
-): Prepared {
+): PreparedZkTxn {
   const { owners } = peerOf(draft, leader)
   const owner = owners[session]
   if (owner !== undefined && owner !== from && !ignoresSessionOwner(ensemble)) return { txn: null, result: moved }
@@ -62,14 +62,14 @@ function prepareChange(
 }
 
 /** The sessions whose end is not yet applied. */
-const unendedSessions = (draft: ZooKeeperDraft, leader: number, { sessions }: Tree): Tree["sessions"] => ({
+const unendedSessions = (draft: ZooKeeperDraft, leader: number, { sessions }: DataTree): DataTree["sessions"] => ({
   ...fromDraft(draft.servers[leader]?.tree ?? emptyTree()).sessions,
   ...sessions,
 })
 
-const moved: Result = { ok: false, error: "SessionMoved" }
+const moved: ZkResult = { ok: false, error: "SessionMoved" }
 
-const emptyTransaction = (zxid: Zxid): Txn => ({ zxid, changes: {}, session: null })
+const emptyTransaction = (zxid: Zxid): ZkTxn => ({ zxid, changes: {}, session: null })
 
 /**
  * Whether a client may continue its session at a server. If so, the session belongs to that server from now on
@@ -84,14 +84,14 @@ export function revalidate(draft: ZooKeeperDraft, leader: number, session: Sessi
 /**
  * A leader responds to a sync after everything that it has proposed is committed. It does not check whether it still leads.
  */
-export function answerSync(draft: ZooKeeperDraft, leader: number, learner: number, client: ProcessName): void {
+export function respondToSync(draft: ZooKeeperDraft, leader: number, learner: number, client: ProcessName): void {
   const peer = peerOf(draft, leader)
   if (peer.outstanding.length === 0) sendToLearner(draft, leader, learner, { kind: "SYNC", client })
   else peer.syncs.push({ server: learner, client, after: peer.lastProposed })
 }
 
 /** A leader accepted a write from a server that the session had left. */
-const ignoresSessionOwner = ({ behaviour }: Ensemble): boolean => behaviour.sessionOwner === "unchecked"
+const ignoresSessionOwner = ({ behaviour }: EnsembleSetup): boolean => behaviour.sessionOwner === "unchecked"
 
 /** A leader accepted writes of a session whose end it had proposed already. */
-const acceptsClosingSessions = ({ behaviour }: Ensemble): boolean => behaviour.closingSessions === "accepted"
+const acceptsClosingSessions = ({ behaviour }: EnsembleSetup): boolean => behaviour.closingSessions === "accepted"

@@ -1,28 +1,37 @@
 import { castDraft } from "immer"
 import { fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { counterOf, type Zxid, zxid } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { lastLogged, serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { sendToLearner } from "./connections.ts"
 import { refreshVote } from "./notifications.ts"
-import { handlerOf, isQuorum, isVoter, peerOf, recordFault, withoutAnswer } from "./peers.ts"
+import { handlerOf, isQuorum, isVoter, peerOf, recordFault, withoutRequestResult } from "./peers.ts"
 import {
   forgetAcknowledgements,
   forgetsAcknowledgements,
   includesUnapplied,
   queuesNewLeaderEarly,
 } from "./synchronisation.variants.ts"
-import { type LeaderHistory, planOf } from "./synchronisation-plan.ts"
+import { type LeaderHistory, planSynchronisation } from "./synchronisation-plan.ts"
 
 /**
  * A leader sends a learner what it lacks, then the transactions that are not yet applied or committed, and last
  * NEWLEADER. From now on the learner receives every proposal (`LearnerHandler.run`, `Leader.startForwarding`).
  */
-export function synchroniseLearner(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number, learner: number): void {
+export function synchroniseLearner(
+  draft: ZooKeeperDraft,
+  ensemble: EnsembleSetup,
+  leader: number,
+  learner: number,
+): void {
   const peer = peerOf(draft, leader)
   const handler = handlerOf(draft, leader, learner)
-  const { packets, upTo } = planOf(historyOf(draft, ensemble, leader), handler.lastZxid, ensemble.behaviour)
+  const { packets, upTo } = planSynchronisation(
+    historyOf(draft, ensemble, leader),
+    handler.lastZxid,
+    ensemble.behaviour,
+  )
   const first = packets[0]
   if (first?.kind === "SNAP" && ensemble.behaviour.snapshotTransfer === "fuzzy") {
     handler.phase = "serialising"
@@ -33,19 +42,19 @@ export function synchroniseLearner(draft: ZooKeeperDraft, ensemble: Ensemble, le
   }
   for (const txn of itemsFromDraft(peer.commitQueue)) {
     if (txn.zxid <= upTo) continue
-    sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutAnswer(txn) })
+    sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutRequestResult(txn) })
     sendToLearner(draft, leader, learner, { kind: "COMMIT", zxid: txn.zxid })
   }
   if (forgetsAcknowledgements(ensemble)) forgetAcknowledgements(draft, leader, learner)
   if (isVoter(ensemble, learner))
     for (const { txn } of itemsFromDraft(peer.outstanding))
-      if (txn.zxid > upTo) sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutAnswer(txn) })
+      if (txn.zxid > upTo) sendToLearner(draft, leader, learner, { kind: "PROPOSAL", txn: withoutRequestResult(txn) })
   if (handler.snapshot === null || queuesNewLeaderEarly(ensemble))
     sendToLearner(draft, leader, learner, { kind: "NEWLEADER", epoch: peer.proposedEpoch ?? 0 })
 }
 
 /** The leader's tree has been sent, with everything applied meanwhile. The packets that were queued after it follow. */
-export function sendSnapshot(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number, learner: number): void {
+export function sendSnapshot(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number, learner: number): void {
   const handler = handlerOf(draft, leader, learner)
   const { snapshot } = handler
   if (snapshot === null) return
@@ -59,10 +68,10 @@ export function sendSnapshot(draft: ZooKeeperDraft, ensemble: Ensemble, leader: 
 }
 
 /** The history that a leader synchronises learners to: the transactions that it has applied. */
-function historyOf(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): LeaderHistory {
+function historyOf(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): LeaderHistory {
   const { tree, snapshot, snapshotZxid, log, lastProcessed } = serverOf(draft, leader)
   const { committedLog, commitQueue } = peerOf(draft, leader)
-  const toApply = includesUnapplied(ensemble) ? itemsFromDraft(commitQueue).map(withoutAnswer) : []
+  const toApply = includesUnapplied(ensemble) ? itemsFromDraft(commitQueue).map(withoutRequestResult) : []
   return {
     tree,
     snapshot,
@@ -80,7 +89,7 @@ function historyOf(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): L
  */
 export function acknowledgeNewLeader(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
   learner: number,
   of: number,
@@ -101,7 +110,7 @@ export function acknowledgeNewLeader(
 }
 
 /** A leader starts to serve once a quorum, itself included, has acknowledged NEWLEADER. */
-export function establish(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+export function establish(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const { phase, learners } = peerOf(draft, leader)
   const hasAcknowledged = (id: number) => id === leader || learners[id]?.hasAcknowledged === true
   if (phase === "synchronisation" && isQuorum(ensemble, "electionQuorum", leader, hasAcknowledged))
@@ -118,7 +127,7 @@ function historyUpTo({ quorum, zkCompacted }: ZooKeeperDraft["history"], last: Z
 }
 
 /** The leader's epoch begins with zxid (epoch, 0), and its whole history is committed. */
-function startServing(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+function startServing(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   const peer = peerOf(draft, leader)
   const server = serverOf(draft, leader)
   const epoch = peer.proposedEpoch ?? 0

@@ -1,10 +1,10 @@
 import { castDraft } from "immer"
 import { fromDraft } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import { applyToServer } from "../serving/apply-transaction.ts"
-import type { Tree, Txn, ZooKeeperDraft } from "../state.ts"
+import type { DataTree, ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { applyIfNew } from "./broadcast.ts"
 import { addToCommittedLog, loadDatabase, truncateLog } from "./database.ts"
 import { returnToLooking } from "./lifecycle.ts"
@@ -15,9 +15,9 @@ import { claimsDifferenceAtOnce, forgetsSynchronised } from "./synchronisation.v
 /** A learner begins to synchronise: it keeps its log, truncates it, or loads the leader's snapshot into memory. */
 export function beginSynchronising(
   draft: ZooKeeperDraft,
-  { behaviour }: Ensemble,
+  { behaviour }: EnsembleSetup,
   id: number,
-  packet: { readonly kind: "DIFF" | "TRUNC" | "SNAP"; readonly zxid: Zxid; readonly tree?: Tree },
+  packet: { readonly kind: "DIFF" | "TRUNC" | "SNAP"; readonly zxid: Zxid; readonly tree?: DataTree },
 ): void {
   const server = serverOf(draft, id)
   if (packet.kind === "TRUNC") truncateLog(draft, behaviour, id, packet.zxid)
@@ -33,9 +33,9 @@ export function beginSynchronising(
 /** With `grain: zab`, a follower replaces its disk and memory by its leader's whole history, as Zab's NEWLEADER does. */
 export function takeHistory(
   draft: ZooKeeperDraft,
-  { behaviour }: Ensemble,
+  { behaviour }: EnsembleSetup,
   id: number,
-  history: { readonly snapshot: Tree; readonly snapshotZxid: Zxid; readonly log: readonly Txn[] },
+  history: { readonly snapshot: DataTree; readonly snapshotZxid: Zxid; readonly log: readonly ZkTxn[] },
 ): void {
   const { snapshot, snapshotZxid, log } = history
   Object.assign(serverOf(draft, id), castDraft({ snapshot, snapshotZxid, log }))
@@ -55,10 +55,10 @@ const writesToLog = ({ mode, newLeader }: Synchronisation): boolean =>
   mode === "DIFF" || mode === "HISTORY" || newLeader !== null
 
 /** A follower receives COMMIT while it synchronises. */
-export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, of: Zxid): void {
+export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, of: Zxid): void {
   const synchronisation = peerOf(draft, id).synchronisation
   if (synchronisation === null) return
-  const first: Txn | undefined = fromDraft(synchronisation.notLogged[0])
+  const first: ZkTxn | undefined = fromDraft(synchronisation.notLogged[0])
   if (first === undefined) {
     recordFault(draft, "illegal", id, "a COMMIT without a proposal")
     returnToLooking(draft, ensemble, id)
@@ -74,7 +74,7 @@ export function commitWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemb
 }
 
 /** An observer receives INFORM while it synchronises. */
-export function informWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, txn: Txn): void {
+export function informWhileSynchronising(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, txn: ZkTxn): void {
   const synchronisation = peerOf(draft, id).synchronisation
   if (synchronisation === null) return
   if (writesToLog(synchronisation)) {
@@ -86,9 +86,9 @@ export function informWhileSynchronising(draft: ZooKeeperDraft, ensemble: Ensemb
 /** Applies a transaction while a learner synchronises. It keeps the transaction in its committed log. */
 export function applySynchronised(
   draft: ZooKeeperDraft,
-  { behaviour }: Ensemble,
+  { behaviour }: EnsembleSetup,
   id: number,
-  txn: Txn,
+  txn: ZkTxn,
   kept: "inMemory" | "logged",
 ): void {
   if (claimsDifferenceAtOnce(behaviour)) applyToServer(draft, behaviour, id, txn)

@@ -2,10 +2,10 @@ import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { emptyTree, fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { epochOf } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { lastLogged, serverOf } from "../servers.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
-import type { Txn, ZooKeeperDraft } from "../state.ts"
+import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { applyNext } from "./broadcast.ts"
 import { loseConnection } from "./connections.ts"
 import { appendToLog, fastForward, loadDatabase } from "./database.ts"
@@ -33,7 +33,7 @@ import { renewVoteConnections } from "./vote-connections.ts"
  * A server stops following or leading and looks for a leader. Its process keeps running. It writes what is queued for its
  * log, and applies the whole log to its database. It discards a leader's snapshot that is not yet on disk.
  */
-export function returnToLooking(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function returnToLooking(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { behaviour } = ensemble
   const peer = peerOf(draft, id)
   const isIncomplete = hasIncompleteSnapshot(draft, id)
@@ -61,7 +61,7 @@ export function returnToLooking(draft: ZooKeeperDraft, ensemble: Ensemble, id: n
   beginElection(draft, ensemble, id, fromDraft(vote))
 }
 
-function writeAll(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txns: readonly Txn[]): void {
+function writeAll(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number, txns: readonly ZkTxn[]): void {
   for (const txn of txns) appendToLog(draft, behaviour, id, txn)
 }
 
@@ -69,7 +69,7 @@ function writeAll(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: numb
  * A server cannot write to its log, as on a full disk. It loses what it had to write, stops serving and looks for a leader. Its
  * memory can contain transactions that its log will never have.
  */
-export function failToLog(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function failToLog(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   peerOf(draft, id).logQueue = []
   if (serverOf(draft, id).role === "leading" && staysLeaderWithoutLog(ensemble)) hang(draft, id, "pinging")
   else returnToLooking(draft, ensemble, id)
@@ -82,7 +82,7 @@ export function hang(draft: ZooKeeperDraft, id: number, hung: NonNullable<Peer["
 }
 
 /** A learner cannot truncate its log. Its process ends. */
-export function failToTruncate(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function failToTruncate(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   if (survivesFailedTruncation(ensemble)) {
     closeSnapshotFiles(draft, ensemble.behaviour, id)
     returnToLooking(draft, ensemble, id)
@@ -128,9 +128,9 @@ export function crash(draft: ZooKeeperDraft, id: number): void {
 }
 
 /** The process starts from its disk, unless a check of the disk fails. */
-export function start(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function start(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { behaviour } = ensemble
-  const refusal = startRefusal(draft, behaviour, id)
+  const refusal = checkStart(draft, behaviour, id)
   if (refusal !== null) {
     recordFault(draft, "refusals", id, refusal)
     return
@@ -148,8 +148,8 @@ export function start(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): vo
 }
 
 /** Why a server refuses to start from its disk, or null if it starts (`QuorumPeer.loadDataBase`). */
-function startRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
-  const epochs = hasNoEpochFiles(behaviour) ? null : epochRefusal(draft, behaviour, id)
+function checkStart(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
+  const epochs = hasNoEpochFiles(behaviour) ? null : checkEpochFiles(draft, behaviour, id)
   if (epochs !== null) return epochs
   const server = serverOf(draft, id)
   const { orphan } = replayLog(fromDraft(server.snapshot), fromDraft(server.log), behaviour.replay)
@@ -157,7 +157,7 @@ function startRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: 
 }
 
 /** Compares the epoch files with the last transaction. */
-function epochRefusal(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
+function checkEpochFiles(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): string | null {
   const server = serverOf(draft, id)
   const { acceptedOnDisk, newerSnapshot } = peerOf(draft, id)
   if ((acceptedOnDisk ?? server.acceptedEpoch) < server.currentEpoch)

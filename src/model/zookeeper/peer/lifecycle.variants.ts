@@ -1,8 +1,8 @@
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { epochOf } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { lastLogged, serverOf } from "../servers.ts"
-import type { Server, ZooKeeperDraft } from "../state.ts"
+import type { ZkServer, ZooKeeperDraft } from "../state.ts"
 import { loadDatabase } from "./database.ts"
 import { peerOf } from "./peers.ts"
 import { lastZxidOf } from "./vote.ts"
@@ -27,10 +27,11 @@ export const dropsUnloggedMemory = (draft: ZooKeeperDraft, { memoryAhead }: ZooK
   memoryAhead === "reloaded" && serverOf(draft, id).lastProcessed > lastLogged(serverOf(draft, id))
 
 /** A leader that could not write to its log kept its followers, and served no requests (ZOOKEEPER-2247). */
-export const staysLeaderWithoutLog = ({ behaviour }: Ensemble): boolean => behaviour.failedLeader === "stays"
+export const staysLeaderWithoutLog = ({ behaviour }: EnsembleSetup): boolean => behaviour.failedLeader === "stays"
 
 /** A learner that could not truncate its log kept running (ZOOKEEPER-3701). */
-export const survivesFailedTruncation = ({ behaviour }: Ensemble): boolean => behaviour.failedTruncation === "goesOn"
+export const survivesFailedTruncation = ({ behaviour }: EnsembleSetup): boolean =>
+  behaviour.failedTruncation === "goesOn"
 
 /** Such a learner loaded its disk again, and silently wrote no more snapshots. */
 export function closeSnapshotFiles(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: number): void {
@@ -49,5 +50,5 @@ export function guessEpochs(draft: ZooKeeperDraft, { lastZxid }: ZooKeeperBehavi
 }
 
 /** Whether a server starts although its last transaction is of a later epoch than its current one. It then takes that epoch. */
-export const adoptsLaterEpoch = ({ bootEpoch }: ZooKeeperBehaviour, server: Server): boolean =>
+export const adoptsLaterEpoch = ({ bootEpoch }: ZooKeeperBehaviour, server: ZkServer): boolean =>
   bootEpoch === "fromLog" || (bootEpoch === "fromSnapshot" && server.log.length === 0)

@@ -1,7 +1,7 @@
 import type { ProcessName } from "../../network/state.ts"
-import type { Operation } from "../data/operations.ts"
+import type { ZkOperation } from "../data/operations.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { SessionId, Tree, Txn } from "../state.ts"
+import type { DataTree, SessionId, ZkTxn } from "../state.ts"
 import type { Vote } from "./state.ts"
 
 /** A message between servers in an election (`FastLeaderElection.Notification`). */
@@ -34,15 +34,20 @@ export type FromLearner =
 export type FromLeader =
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
   | { readonly kind: "DIFF" | "TRUNC"; readonly zxid: Zxid }
-  | { readonly kind: "SNAP"; readonly zxid: Zxid; readonly tree: Tree }
+  | { readonly kind: "SNAP"; readonly zxid: Zxid; readonly tree: DataTree }
   /** The leader's whole history; only with `grain: zab`. */
-  | { readonly kind: "HISTORY"; readonly snapshot: Tree; readonly snapshotZxid: Zxid; readonly log: readonly Txn[] }
+  | {
+      readonly kind: "HISTORY"
+      readonly snapshot: DataTree
+      readonly snapshotZxid: Zxid
+      readonly log: readonly ZkTxn[]
+    }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
   | { readonly kind: "UPTODATE" }
-  | { readonly kind: "PROPOSAL"; readonly txn: Txn }
+  | { readonly kind: "PROPOSAL"; readonly txn: ZkTxn }
   | { readonly kind: "COMMIT"; readonly zxid: Zxid }
   /** A committed transaction for an observer. */
-  | { readonly kind: "INFORM"; readonly txn: Txn }
+  | { readonly kind: "INFORM"; readonly txn: ZkTxn }
   /** Sent after everything that the leader had committed when it received the sync. */
   | { readonly kind: "SYNC"; readonly client: ProcessName }
   | {
@@ -53,4 +58,4 @@ export type FromLeader =
     }
 
 /** A request to a leader: to open a session, or an operation that needs a transaction. */
-export type LeaderRequest = "createSession" | { readonly session: SessionId; readonly operation: Operation }
+export type LeaderRequest = "createSession" | { readonly session: SessionId; readonly operation: ZkOperation }

@@ -2,9 +2,9 @@ import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft, itemsFromDraft } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
-import type { Txn, ZooKeeperDraft } from "../state.ts"
+import type { ZkTxn, ZooKeeperDraft } from "../state.ts"
 import { sendToLeader } from "./connections.ts"
 import { appendToLog, takeSnapshot } from "./database.ts"
 import { acceptCommit, acceptInform, acceptProposal } from "./learner.ts"
@@ -38,7 +38,7 @@ export function newLeaderSteps(
 }
 
 /** A learner takes the next step towards its acknowledgement of NEWLEADER. */
-export function takeNewLeaderStep(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function takeNewLeaderStep(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const peer = peerOf(draft, id)
   const epoch = serverOf(draft, id).acceptedEpoch
   const step = peer.synchronisation?.newLeader?.shift()
@@ -58,11 +58,11 @@ function saveTree(draft: ZooKeeperDraft, behaviour: ZooKeeperBehaviour, id: numb
 }
 
 /** Logs and applies the transactions that the learner knows to be committed. */
-function logCommitted(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+function logCommitted(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const synchronisation = peerOf(draft, id).synchronisation
   if (synchronisation === null) return
   for (const of of [...synchronisation.committed]) {
-    const first: Txn | undefined = fromDraft(synchronisation.notLogged[0])
+    const first: ZkTxn | undefined = fromDraft(synchronisation.notLogged[0])
     if (first?.zxid !== of) continue
     synchronisation.notLogged.shift()
     appendToLog(draft, ensemble.behaviour, id, first)
@@ -72,7 +72,7 @@ function logCommitted(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): vo
 }
 
 /** A learner receives UPTODATE and starts to serve. Packets that it has kept until now are handled in their order. */
-export function startServing(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function startServing(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const peer = peerOf(draft, id)
   const server = serverOf(draft, id)
   const epoch = server.acceptedEpoch

@@ -1,7 +1,7 @@
 import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft, itemsFromDraft } from "../data/tree.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { serverOf } from "../servers.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { queueForLog } from "./broadcast.ts"
@@ -17,7 +17,7 @@ export const logsReceived = ({ newLeaderLog }: ZooKeeperBehaviour, { notLogged }
   newLeaderLog !== "none" && notLogged.length > 0
 
 /** With `newLeaderLog: all` every received transaction is logged, and with `queued` it is queued for the log thread. */
-export function logAllReceived(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+export function logAllReceived(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { newLeaderLog } = ensemble.behaviour
   const synchronisation = peerOf(draft, id).synchronisation
   if (synchronisation === null) return
@@ -40,7 +40,7 @@ export function withEpochMisplaced(
 }
 
 /** A follower stored the epoch only when it started to serve (ZOOKEEPER-1282). */
-export const storesEpochLate = ({ behaviour }: Ensemble): boolean => behaviour.newLeaderEpoch === "atUpToDate"
+export const storesEpochLate = ({ behaviour }: EnsembleSetup): boolean => behaviour.newLeaderEpoch === "atUpToDate"
 
 /** A learner did not flush its leader's snapshot, so a loss of power could leave this disk. Null under the current rule. */
 export function diskBeforeUnsyncedSnapshot(

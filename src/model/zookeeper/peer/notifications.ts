@@ -1,10 +1,10 @@
 import { castDraft } from "immer"
 import { linkName } from "../../network/state.ts"
 import { fromDraft } from "../data/tree.ts"
-import { type Ensemble, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup, serverIds } from "../ensemble.ts"
 import { hasVote } from "../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
-import { type Elector, electionAfter, newElection, notificationOf, replyTo } from "./election.ts"
+import { type Elector, newElection, notificationOf, processNotification, replyTo } from "./election.ts"
 import { keepsElectionEpoch } from "./election.variants.ts"
 import type { Notification } from "./messages.ts"
 import { isVoter, peerOf } from "./peers.ts"
@@ -12,10 +12,10 @@ import type { Election, Vote } from "./state.ts"
 import { ownVote } from "./vote.ts"
 
 /** Whether servers elect by notifications and not by an oracle. */
-export const usesNotifications = ({ behaviour }: Ensemble): boolean =>
+export const usesNotifications = ({ behaviour }: EnsembleSetup): boolean =>
   behaviour.grain === "server" && behaviour.election === "fast"
 
-export const electorAt = (state: ZooKeeperView, ensemble: Ensemble, id: number): Elector => ({
+export const electorAt = (state: ZooKeeperView, ensemble: EnsembleSetup, id: number): Elector => ({
   id,
   own:
     isVoter(ensemble, id) && hasVote(ensemble.behaviour, state.servers[id])
@@ -25,7 +25,12 @@ export const electorAt = (state: ZooKeeperView, ensemble: Ensemble, id: number):
 })
 
 /** A server starts an election and sends its vote to all voters. */
-export function beginElection(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, formerVote: Vote | null): void {
+export function beginElection(
+  draft: ZooKeeperDraft,
+  ensemble: EnsembleSetup,
+  id: number,
+  formerVote: Vote | null,
+): void {
   if (!usesNotifications(ensemble)) return
   const elector = electorAt(draft, ensemble, id)
   const hasObservers = ensemble.behaviour.observers > 0
@@ -35,7 +40,7 @@ export function beginElection(draft: ZooKeeperDraft, ensemble: Ensemble, id: num
   sendVote(draft, ensemble, id, election)
 }
 
-function sendVote(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, election: Election): void {
+function sendVote(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, election: Election): void {
   for (const to of serverIds(ensemble.servers))
     if (to !== id) sendNotification(draft, ensemble, id, to, notificationOf(election))
 }
@@ -50,7 +55,7 @@ const route = (from: number, to: number): string => linkName(serverProcess(from)
  */
 export function sendNotification(
   draft: ZooKeeperDraft,
-  { behaviour }: Ensemble,
+  { behaviour }: EnsembleSetup,
   from: number,
   to: number,
   notification: Notification,
@@ -61,7 +66,7 @@ export function sendNotification(
 }
 
 /** With `lateAnswers: dropped`, replies to a server whose election has ended are lost. */
-function dropLateAnswers(draft: ZooKeeperDraft, to: number): void {
+function dropLateReplies(draft: ZooKeeperDraft, to: number): void {
   for (const from of Object.keys(draft.peers).map(Number)) {
     const first = draft.electionChannels[route(from, to)]?.[0]
     if (first !== undefined && first.state !== "looking") draft.electionChannels[route(from, to)] = []
@@ -71,7 +76,7 @@ function dropLateAnswers(draft: ZooKeeperDraft, to: number): void {
 /** A server replies to a notification. If it is looking, it also updates its election. */
 export function handleNotification(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   from: number,
   notification: Notification,
@@ -81,7 +86,7 @@ export function handleNotification(
   const reply = replyTo(ensemble, state, before, from, notification)
   if (reply !== null) sendNotification(draft, ensemble, id, from, reply)
   if (state !== "looking") return
-  const { election, isVoteNew, found } = electionAfter(electorAt(draft, ensemble, id), before, from, notification)
+  const { election, isVoteNew, found } = processNotification(electorAt(draft, ensemble, id), before, from, notification)
   if (found !== null) {
     endElection(draft, ensemble, id, found)
     return
@@ -93,7 +98,7 @@ export function handleNotification(
 /** A server's election has ended: it leads, follows or observes. */
 export function endElection(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   { vote, round }: { readonly vote: Vote; readonly round: number },
 ): void {
@@ -104,11 +109,11 @@ export function endElection(
   peer.phase = "discovery"
   peer.leader = isLeader ? null : vote.leader
   peer.election = castDraft(concluded(round, vote))
-  if (ensemble.behaviour.lateAnswers === "dropped") dropLateAnswers(draft, id)
+  if (ensemble.behaviour.lateAnswers === "dropped") dropLateReplies(draft, id)
 }
 
 /** A server that starts to serve names its leader with the epoch that they agreed on (rule zookeeper.vote-refresh). */
-export function refreshVote(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, epoch: number): void {
+export function refreshVote(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number, epoch: number): void {
   const peer = peerOf(draft, id)
   const { round, vote } = peer.election
   if (!usesNotifications(ensemble) || keepsElectionEpoch(ensemble) || vote === null) return

@@ -1,22 +1,23 @@
 import { invariant } from "../../../support/errors.ts"
-import { type Ensemble, seatedIn, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup, getVoters, serverIds } from "../ensemble.ts"
 import { hasQuorum, type QuorumKind } from "../quorums.ts"
-import type { Txn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
+import type { ZkTxn, ZooKeeperDraft, ZooKeeperView } from "../state.ts"
 
 /** Every server of an ensemble: the voters, then the observers. */
-export const peerIds = ({ servers, behaviour }: Ensemble): readonly number[] => serverIds(servers + behaviour.observers)
+export const peerIds = ({ servers, behaviour }: EnsembleSetup): readonly number[] =>
+  serverIds(servers + behaviour.observers)
 
 /** Whether a server has a vote. Observers have the numbers after those of the voters. */
-export const isVoter = ({ servers }: Ensemble, id: number): boolean => id <= servers
+export const isVoter = ({ servers }: EnsembleSetup, id: number): boolean => id <= servers
 
 /** Whether some servers include a quorum: to elect a leader, to accept its epoch, or to commit a transaction. */
 export function isQuorum(
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   kind: QuorumKind,
   leader: number,
   isMember: (id: number) => boolean,
 ): boolean {
-  return hasQuorum(ensemble, kind, seatedIn(ensemble), leader, isMember)
+  return hasQuorum(ensemble, kind, getVoters(ensemble), leader, isMember)
 }
 
 /** A peer, to be changed by an effect. */
@@ -38,7 +39,7 @@ export const isLeading = ({ servers, peers }: ZooKeeperView, id: number): boolea
   servers[id]?.up === true && peers[id]?.state === "leading" && peers[id].hung === undefined
 
 /** A transaction as it is logged, without the client's request that it answers. */
-export function withoutAnswer(txn: Txn): Txn {
+export function withoutRequestResult(txn: ZkTxn): ZkTxn {
   if (txn.answers === undefined) return txn
   const { answers: _, ...rest } = txn
   return rest

@@ -1,7 +1,7 @@
 import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import { isRead, type Operation, type Result } from "../data/operations.ts"
+import { isRead, type ZkOperation, type ZkResult } from "../data/operations.ts"
 import { itemsFromDraft } from "../data/tree.ts"
 import { serverOf } from "../servers.ts"
 import { closeClientConnection } from "../serving/close-connection.ts"
@@ -33,7 +33,7 @@ export function recordResult(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
-  { client, result }: { readonly client: ProcessName; readonly result: Result },
+  { client, result }: { readonly client: ProcessName; readonly result: ZkResult },
   session: SessionId | null,
 ): void {
   const [first, ...rest] = requestsOf(draft, id, client)
@@ -89,7 +89,7 @@ export const isServedLocally = (
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
-  operation: Operation,
+  operation: ZkOperation,
 ): boolean =>
   isRead(operation) ||
   (operation.op === "sync" && behaviour.sync === "leaderAlone" && peerOf(draft, id).state === "leading")

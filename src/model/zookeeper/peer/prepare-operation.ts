@@ -1,11 +1,11 @@
 import { castDraft } from "immer"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import type { Operation, Write } from "../data/operations.ts"
-import { type Prepared, prepare } from "../data/prepare.ts"
+import type { ZkOperation, ZkWrite } from "../data/operations.ts"
+import { type PreparedZkTxn, prepare } from "../data/prepare.ts"
 import { applyTxn, parentOf } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
-import type { Path, SessionId, Tree, Txn, ZooKeeperDraft } from "../state.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
+import type { DataTree, SessionId, ZkTxn, ZnodePath, ZooKeeperDraft } from "../state.ts"
 import { propose } from "./broadcast.ts"
 import { newestTree, nextZxid, rememberedTree } from "./next-proposal.ts"
 import { peerOf } from "./peers.ts"
@@ -13,9 +13,9 @@ import { peerOf } from "./peers.ts"
 /** A leader checks an operation against its newest tree, and proposes a transaction if anything changes. */
 export function proposeOperation(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
-  operation: Operation,
+  operation: ZkOperation,
 ): void {
   const { txn } = prepareOperation(draft, ensemble, leader, rememberedTree(draft, leader), null, operation)
   if (txn !== null) propose(draft, ensemble, leader, txn)
@@ -24,12 +24,12 @@ export function proposeOperation(
 /** The transaction and the result of an operation, with what the leader records about it. */
 export function prepareOperation(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   leader: number,
-  tree: Tree,
+  tree: DataTree,
   session: SessionId | null,
-  operation: Operation,
-): Prepared {
+  operation: ZkOperation,
+): PreparedZkTxn {
   const zxid = nextZxid(draft, ensemble, leader)
   const prepared = prepare(tree, session, operation, zxid, ensemble.behaviour)
   recordCollision(draft, operation, prepared)
@@ -39,7 +39,7 @@ export function prepareOperation(
     return prepared
   }
   const txn = withRememberedCounters(draft, leader, prepared.txn)
-  const parts = operation.op === "multi" ? partsOf(tree, operation.operations, zxid, ensemble) : undefined
+  const parts = operation.op === "multi" ? splitMulti(tree, operation.operations, zxid, ensemble) : undefined
   return { ...prepared, txn: parts === undefined ? txn : { ...txn, parts } }
 }
 
@@ -47,7 +47,7 @@ export function prepareOperation(
  * A leader that has forgotten proposed changes to some paths learns them again from a transaction that changes these
  * paths.
  */
-function withRememberedCounters(draft: ZooKeeperDraft, leader: number, txn: Txn): Txn {
+function withRememberedCounters(draft: ZooKeeperDraft, leader: number, txn: ZkTxn): ZkTxn {
   const peer = peerOf(draft, leader)
   if (peer.forgotten.length === 0) return txn
   peer.forgotten = peer.forgotten.filter((path) => txn.changes[path] === undefined)
@@ -55,7 +55,12 @@ function withRememberedCounters(draft: ZooKeeperDraft, leader: number, txn: Txn)
 }
 
 /** The changes of each operation in a multi. Each operation sees the changes before it. */
-function partsOf(tree: Tree, operations: readonly Write[], zxid: Zxid, { behaviour }: Ensemble): Txn["changes"][] {
+function splitMulti(
+  tree: DataTree,
+  operations: readonly ZkWrite[],
+  zxid: Zxid,
+  { behaviour }: EnsembleSetup,
+): ZkTxn["changes"][] {
   let now = tree
   return operations.flatMap((operation) => {
     const { txn } = prepare(now, null, operation, zxid, behaviour)
@@ -69,14 +74,14 @@ function partsOf(tree: Tree, operations: readonly Write[], zxid: Zxid, { behavio
  * With `multiRollback: forgetsParents`, a failed multi also removes the pending changes that earlier requests made to
  * its parents.
  */
-function forgetParents(draft: ZooKeeperDraft, leader: number, operations: readonly Write[]): void {
+function forgetParents(draft: ZooKeeperDraft, leader: number, operations: readonly ZkWrite[]): void {
   const peer = peerOf(draft, leader)
   const parents = operations.map(({ path }) => parentOf(path))
   peer.forgotten = castDraft([...new Set([...peer.forgotten, ...parents])].sort())
 }
 
 /** Records for properties that a sequential name, which must be new, already existed. */
-function recordCollision(draft: ZooKeeperDraft, operation: Operation, { result }: Prepared): void {
+function recordCollision(draft: ZooKeeperDraft, operation: ZkOperation, { result }: PreparedZkTxn): void {
   if (result.ok || result.error !== "NodeExists") return
   const failed = operation.op === "multi" ? operation.operations[result.index ?? 0] : operation
   const { collisions } = draft.history.quorum
@@ -85,12 +90,12 @@ function recordCollision(draft: ZooKeeperDraft, operation: Operation, { result }
 }
 
 /** Applying a transaction never lowers the counter for sequential names (rule zookeeper.node-zxids). */
-function withoutFallingCounters({ nodes }: Tree, txn: Txn): Txn {
+function withoutFallingCounters({ nodes }: DataTree, txn: ZkTxn): ZkTxn {
   const changes = Object.entries(txn.changes).map(([path, znode]) => {
     const creates = nodes[path]?.creates ?? 0
     return [path, znode !== null && znode.creates < creates ? { ...znode, creates } : znode] as const
   })
-  return { ...txn, changes: Object.fromEntries(changes) as Record<Path, Txn["changes"][Path]> }
+  return { ...txn, changes: Object.fromEntries(changes) as Record<ZnodePath, ZkTxn["changes"][ZnodePath]> }
 }
 
 /** After a failed multi, an older leader forgot what other proposals change in the parent nodes. */

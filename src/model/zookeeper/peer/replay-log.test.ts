@@ -1,12 +1,12 @@
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import { prepare } from "../data/prepare.ts"
-import { applyTxn, treeWith } from "../data/tree.ts"
+import { applyTxn, buildTree } from "../data/tree.ts"
 import { zxid } from "../data/zxid.ts"
-import type { Tree, Txn } from "../state.ts"
+import type { DataTree, ZkTxn } from "../state.ts"
 import { replayLog } from "./replay-log.ts"
 
-const start = treeWith([
+const start = buildTree([
   { path: "/a", data: null },
   { path: "/b", data: null },
 ])
@@ -14,8 +14,8 @@ const start = treeWith([
 type Step = "create" | "delete" | "below" | "set"
 
 /** A log of what can be done in turn below `/a`, and the tree after each transaction. */
-function logOf(steps: readonly Step[]): { readonly log: readonly Txn[]; readonly trees: readonly Tree[] } {
-  const log: Txn[] = []
+function logOf(steps: readonly Step[]): { readonly log: readonly ZkTxn[]; readonly trees: readonly DataTree[] } {
+  const log: ZkTxn[] = []
   const trees = [start]
   for (const step of steps) {
     const tree = trees.at(-1) ?? start
@@ -40,8 +40,8 @@ function logOf(steps: readonly Step[]): { readonly log: readonly Txn[]; readonly
 }
 
 /** A snapshot that was begun at one tree and finished at a later one: `/` and `/a` of the first, the rest by then. */
-function fuzzy(first: Tree, later: Tree): Tree {
-  const nodes: Record<string, Tree["nodes"][string]> = {}
+function fuzzy(first: DataTree, later: DataTree): DataTree {
+  const nodes: Record<string, DataTree["nodes"][string]> = {}
   for (const path of ["/", "/a"]) if (first.nodes[path] !== undefined) nodes[path] = first.nodes[path]
   for (const [path, znode] of Object.entries(later.nodes)) {
     const top = path.split("/").slice(0, 3).join("/")
@@ -63,7 +63,7 @@ describe("replaying a log over a snapshot that was taken while the log was appli
         const { log, trees } = logOf(steps)
         const begun = Math.min(a, log.length)
         const finished = Math.min(begun + b, log.length)
-        const snapshot = fuzzy(trees[begun] as Tree, trees[finished] as Tree)
+        const snapshot = fuzzy(trees[begun] as DataTree, trees[finished] as DataTree)
         expect(replayLog(snapshot, log.slice(begun), "idempotent")).toEqual({ tree: trees.at(-1), orphan: null })
       }),
     )
@@ -76,7 +76,7 @@ describe("replaying a log over a snapshot that was taken while the log was appli
         fc.property(runs, ([steps, a]) => {
           const { log, trees } = logOf(steps)
           const begun = Math.min(a, log.length)
-          expect(replayLog(trees[begun] as Tree, log.slice(begun), replay).tree).toEqual(trees.at(-1))
+          expect(replayLog(trees[begun] as DataTree, log.slice(begun), replay).tree).toEqual(trees.at(-1))
         }),
       )
     },
@@ -85,7 +85,7 @@ describe("replaying a log over a snapshot that was taken while the log was appli
 
 describe("earlier behaviours lose", () => {
   const { log, trees } = logOf(["create", "delete"])
-  const [, created, deleted] = trees as [Tree, Tree, Tree]
+  const [, created, deleted] = trees as [DataTree, DataTree, DataTree]
   const snapshot = fuzzy(created, deleted)
 
   test("the zxid of a delete if the node is already gone", () => {
@@ -95,7 +95,7 @@ describe("earlier behaviours lose", () => {
 
   test("the whole server if the parent of a created node is gone", () => {
     const run = logOf(["create", "below", "delete", "delete"])
-    const gone = fuzzy(run.trees[1] as Tree, run.trees[4] as Tree)
+    const gone = fuzzy(run.trees[1] as DataTree, run.trees[4] as DataTree)
     expect(replayLog(gone, run.log.slice(1), "parentRequired").orphan).toBe("/a/n0000000000/c")
     expect(replayLog(gone, run.log.slice(1), "withoutPzxid").orphan).toBeNull()
   })

@@ -1,40 +1,40 @@
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { applyTxn, parentOf } from "../data/tree.ts"
-import type { Path, Tree, Txn, Znode } from "../state.ts"
+import type { DataTree, ZkTxn, Znode, ZnodePath } from "../state.ts"
 
 type Replay = ZooKeeperBehaviour["replay"]
 
-export interface Replayed {
-  readonly tree: Tree
+export interface LogReplayResult {
+  readonly tree: DataTree
   /** The first node that could not be created because its parent was missing. */
-  readonly orphan: Path | null
+  readonly orphan: ZnodePath | null
 }
 
 /**
  * Replays a log over a snapshot, parts of which may be newer than its zxid. That does no harm, because transactions contain
  * results and not operations.
  */
-export const replayLog = (snapshot: Tree, log: readonly Txn[], replay: Replay): Replayed =>
+export const replayLog = (snapshot: DataTree, log: readonly ZkTxn[], replay: Replay): LogReplayResult =>
   replay === "idempotent"
     ? { tree: log.reduce(applyTxn, snapshot), orphan: null }
     : replayWithChecks(snapshot, log, replay)
 
 /** Earlier versions checked every change again when they replayed it, so the tree could come out differently. */
-function replayWithChecks(snapshot: Tree, log: readonly Txn[], replay: Replay): Replayed {
+function replayWithChecks(snapshot: DataTree, log: readonly ZkTxn[], replay: Replay): LogReplayResult {
   let tree = snapshot
   for (const { parts, ...txn } of log) {
     for (const changes of parts ?? [txn.changes]) {
-      const orphan = replay === "parentRequired" ? orphanOf(tree, changes) : null
+      const orphan = replay === "parentRequired" ? findOrphan(tree, changes) : null
       if (orphan !== null) return { tree, orphan }
-      tree = applyTxn(tree, { ...txn, changes: checkedChanges(tree, { ...txn, changes }, replay) })
+      tree = applyTxn(tree, { ...txn, changes: recheckChanges(tree, { ...txn, changes }, replay) })
     }
   }
   return { tree, orphan: null }
 }
 
 /** The changes that are left after the check: none if the node to delete is gone, or the node to create exists. */
-function checkedChanges(tree: Tree, txn: Txn, replay: Replay): Txn["changes"] {
-  if (replay === "withoutSessionPzxid") return txn.session === null ? txn.changes : ofRemainingNodes(tree, txn)
+function recheckChanges(tree: DataTree, txn: ZkTxn, replay: Replay): ZkTxn["changes"] {
+  if (replay === "withoutSessionPzxid") return txn.session === null ? txn.changes : keepRemainingNodes(tree, txn)
   const child = Object.keys(txn.changes).find((path) => isAddedOrRemoved(txn, path))
   if (child === undefined) return txn.changes
   const isGone = txn.changes[child] === null && tree.nodes[child] === undefined
@@ -47,16 +47,16 @@ function checkedChanges(tree: Tree, txn: Txn, replay: Replay): Txn["changes"] {
 }
 
 /** The end of a session did not list its nodes, so it changed only those still in the tree, and their parents. */
-function ofRemainingNodes(tree: Tree, { changes }: Txn): Txn["changes"] {
+function keepRemainingNodes(tree: DataTree, { changes }: ZkTxn): ZkTxn["changes"] {
   const remaining = Object.keys(changes).filter((path) => changes[path] === null && tree.nodes[path] !== undefined)
   const changed = [...remaining, ...remaining.map(parentOf)]
   return Object.fromEntries(Object.entries(changes).filter(([path]) => changed.includes(path)))
 }
 
-const isAddedOrRemoved = ({ changes, zxid }: Txn, path: Path): boolean =>
+const isAddedOrRemoved = ({ changes, zxid }: ZkTxn, path: ZnodePath): boolean =>
   changes[path] === null || changes[path]?.czxid === zxid
 
-function orphanOf(tree: Tree, changes: Txn["changes"]): Path | null {
+function findOrphan(tree: DataTree, changes: ZkTxn["changes"]): ZnodePath | null {
   const orphan = Object.keys(changes).find(
     (path) => path !== "/" && changes[path] !== null && tree.nodes[parentOf(path)] === undefined,
   )

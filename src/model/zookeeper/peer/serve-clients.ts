@@ -2,7 +2,7 @@ import { invariant } from "../../../support/errors.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import type { ZkMessage } from "../messages.ts"
 import { acceptsClientsAhead } from "../servers.ts"
 import { reattachClient, sendExpired } from "../serving/sessions.ts"
@@ -16,7 +16,7 @@ import type { Revalidation } from "./state.ts"
 
 export function serveMessage(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   client: ProcessName,
   message: ZkMessage,
@@ -29,7 +29,7 @@ export function serveMessage(
 /** Forwards writes to the leader at once, and keeps the request until all of its operations are done. */
 function serveRequest(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   client: ProcessName,
   { operations }: Extract<ZkMessage, { kind: "Request" }>,
@@ -63,7 +63,7 @@ function recordSync({ history }: ZooKeeperDraft, client: ProcessName): void {
  */
 function serveConnect(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   client: ProcessName,
   { session, lastZxidSeen, watches }: Extract<ZkMessage, { kind: "ConnectRequest" }>,
@@ -88,7 +88,7 @@ function serveConnect(
 /** A leader prepares the requests of its own clients. Other servers send them to their leader. */
 function forward(
   draft: ZooKeeperDraft,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   client: ProcessName,
   asked: LeaderRequest,
@@ -129,7 +129,12 @@ function finishRevalidation(
  * The leader has sent everything that it had committed. The client gets its response once the server has applied all of
  * it.
  */
-export function handleSyncResponse(draft: ZooKeeperDraft, ensemble: Ensemble, id: number, client: ProcessName): void {
+export function handleSyncResponse(
+  draft: ZooKeeperDraft,
+  ensemble: EnsembleSetup,
+  id: number,
+  client: ProcessName,
+): void {
   const peer = peerOf(draft, id)
   const last = peer.commitQueue[peer.commitQueue.length - 1]
   if (last === undefined) recordResult(draft, ensemble.behaviour, id, { client, result: { ok: true } }, null)

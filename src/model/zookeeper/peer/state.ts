@@ -1,7 +1,7 @@
 import type { ProcessName } from "../../network/state.ts"
-import type { Operation, Result } from "../data/operations.ts"
+import type { ZkOperation, ZkResult } from "../data/operations.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { Path, Server, SessionId, Tree, Txn, WatchName } from "../state.ts"
+import type { DataTree, SessionId, WatchName, ZkServer, ZkTxn, ZnodePath } from "../state.ts"
 import type { Notification, PeerState, QuorumPacket } from "./messages.ts"
 
 /** A vote for a leader, with the leader's last zxid and epoch (`Vote`). */
@@ -39,7 +39,7 @@ export type LearnerConnection = "none" | "open" | "lost"
 export interface Synchronisation {
   readonly mode: "DIFF" | "TRUNC" | "SNAP" | "HISTORY"
   /** Received proposals that are not yet in the log (`packetsNotLogged`). */
-  readonly notLogged: readonly Txn[]
+  readonly notLogged: readonly ZkTxn[]
   /** Those of them that are committed (`packetsCommitted`). */
   readonly committed: readonly Zxid[]
   /** The steps left before the learner acknowledges NEWLEADER, in order. Null until NEWLEADER arrives. */
@@ -67,8 +67,8 @@ export interface LearnerHandler {
 }
 
 /** A proposal that is not committed yet, with the servers that have acknowledged it. */
-export interface Proposal {
-  readonly txn: Txn
+export interface OutstandingProposal {
+  readonly txn: ZkTxn
   readonly acks: readonly number[]
 }
 
@@ -81,8 +81,8 @@ export type PendingRequest =
   | { readonly kind: "session"; readonly isAbandoned: boolean }
   | {
       readonly kind: "operations"
-      readonly operations: readonly Operation[]
-      readonly results: readonly Result[]
+      readonly operations: readonly ZkOperation[]
+      readonly results: readonly ZkResult[]
       readonly armed: Readonly<Record<WatchName, Zxid>>
       readonly isAbandoned: boolean
     }
@@ -104,22 +104,22 @@ export interface PendingSync {
 /** A snapshot on disk that is newer than `snapshot`, after which the log begins. */
 export interface NewerSnapshot {
   readonly zxid: Zxid
-  readonly tree: Tree
+  readonly tree: DataTree
 }
 
 /** What a server had on disk before its leader's snapshot. */
-export type OlderDisk = Pick<Server, "snapshot" | "snapshotZxid" | "log">
+export type OlderDisk = Pick<ZkServer, "snapshot" | "snapshotZxid" | "log">
 
 /** A snapshot that is being written while transactions are applied (rule zookeeper.fuzzy-snapshots). */
 export interface Serialisation {
   /** The zxid that the snapshot claims: the last transaction applied when it was begun. */
   readonly zxid: Zxid
   /** The nodes written so far. */
-  readonly nodes: Tree["nodes"]
+  readonly nodes: DataTree["nodes"]
   /** Children of the written nodes that are still to be written, sorted. */
-  readonly listed: readonly Path[]
+  readonly listed: readonly ZnodePath[]
   /** With `sessionProgress: zxidFirst`: the written sessions, if they are older than the claimed zxid. */
-  readonly sessions?: Tree["sessions"]
+  readonly sessions?: DataTree["sessions"]
 }
 
 /**
@@ -138,17 +138,17 @@ export interface Peer {
   readonly learners: Readonly<Record<number, LearnerHandler>>
   /** On a leader: the epoch that it proposes, once a quorum has connected. */
   readonly proposedEpoch: number | null
-  readonly outstanding: readonly Proposal[]
+  readonly outstanding: readonly OutstandingProposal[]
   readonly lastProposed: Zxid
   readonly lastCommitted: Zxid
   /** The transactions that the log thread still has to write (`SyncRequestProcessor`). */
-  readonly logQueue: readonly Txn[]
+  readonly logQueue: readonly ZkTxn[]
   /** On a follower: the proposals that are not committed yet (`pendingTxns`). */
-  readonly pending: readonly Txn[]
+  readonly pending: readonly ZkTxn[]
   /** Committed transactions that are not applied yet. */
-  readonly commitQueue: readonly Txn[]
+  readonly commitQueue: readonly ZkTxn[]
   /** The last committed transactions, kept for learners that are slightly behind (`committedLog`). */
-  readonly committedLog: readonly Txn[]
+  readonly committedLog: readonly ZkTxn[]
   readonly newerSnapshot: NewerSnapshot | null
   /** With `learnerSnapshot: unsynced`: the older disk, which is left if the power fails. */
   readonly withoutSnapshot: OlderDisk | null
@@ -157,7 +157,7 @@ export interface Peer {
   /** With `multiProgress: firstChange`: how many changes of the first transaction in `commitQueue` are applied. */
   readonly partsApplied: number
   /** On a leader, with `multiRollback: forgetsParents`: the paths whose proposed changes it has forgotten. */
-  readonly forgotten: readonly Path[]
+  readonly forgotten: readonly ZnodePath[]
   /**
    * Set if the server could not write its accepted epoch and uses it all the same: the epoch in the file on its disk.
    */
@@ -167,7 +167,7 @@ export interface Peer {
   /** With `failedTruncation: goesOn`: set from a failed truncation until one succeeds (`FileSnap.close`). */
   readonly skipsSnapshots?: true
   /** The write that the commit thread of an earlier role has yet to apply. */
-  readonly stalledCommit?: Txn
+  readonly stalledCommit?: ZkTxn
   /** The unfinished requests of each client, oldest first. */
   readonly requests: Readonly<Record<ProcessName, readonly PendingRequest[]>>
   readonly revalidations: Readonly<Record<ProcessName, Revalidation>>
@@ -183,18 +183,18 @@ export interface QuorumHistory {
   /** The transaction before each transaction, and before the start of each epoch, on the leader that proposed it. */
   readonly before: Readonly<Record<Zxid, Zxid>>
   /** Packets that a server should never receive in its phase. */
-  readonly illegal: readonly Fault[]
+  readonly illegal: readonly PeerError[]
   /** Servers that refused to start from their disks. */
-  readonly refusals: readonly Fault[]
+  readonly refusals: readonly PeerError[]
   /** Sequential nodes that were rejected because their new names already existed. */
-  readonly collisions: readonly Path[]
+  readonly collisions: readonly ZnodePath[]
   /** What was committed when each client sent the sync that it waits for. */
   readonly syncs: Readonly<Record<ProcessName, Zxid>>
   /** Syncs answered by a server that lacked a transaction committed before the request. */
   readonly staleSyncs: readonly { readonly server: number; readonly client: ProcessName; readonly zxid: Zxid }[]
 }
 
-export interface Fault {
+export interface PeerError {
   readonly server: number
   readonly what: string
 }

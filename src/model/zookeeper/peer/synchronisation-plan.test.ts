@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest"
-import { soundBehaviour } from "../behaviour/index.ts"
+import { defaultZooKeeperBehaviour } from "../behaviour/index.ts"
 import { emptyTree } from "../data/tree.ts"
 import { type Zxid, zxid } from "../data/zxid.ts"
-import type { Txn } from "../state.ts"
-import { type LeaderHistory, planOf } from "./synchronisation-plan.ts"
+import type { ZkTxn } from "../state.ts"
+import { type LeaderHistory, planSynchronisation } from "./synchronisation-plan.ts"
 
-const behaviour = { ...soundBehaviour, grain: "server" } as const
+const behaviour = { ...defaultZooKeeperBehaviour, grain: "server" } as const
 
-const txn = (of: Zxid): Txn => ({ zxid: of, changes: {}, session: null })
+const txn = (of: Zxid): ZkTxn => ({ zxid: of, changes: {}, session: null })
 
 const a1 = zxid(1, 1)
 const a2 = zxid(1, 2)
@@ -28,7 +28,7 @@ const leader = (log: readonly Zxid[], memoizeTwo: readonly Zxid[], applied: Zxid
 })
 
 const packetsFor = (known: LeaderHistory, learner: Zxid, changed = {}): readonly string[] =>
-  planOf(known, learner, { ...behaviour, ...changed }).packets.map((packet) =>
+  planSynchronisation(known, learner, { ...behaviour, ...changed }).packets.map((packet) =>
     packet.kind === "PROPOSAL"
       ? `PROPOSAL ${packet.txn.zxid}`
       : `${packet.kind} ${"zxid" in packet ? packet.zxid : ""}`,

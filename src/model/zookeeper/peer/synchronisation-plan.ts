@@ -1,18 +1,18 @@
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { fromDraft } from "../data/tree.ts"
 import { counterOf, epochOf, type Zxid } from "../data/zxid.ts"
-import type { Server, Txn } from "../state.ts"
+import type { ZkServer, ZkTxn } from "../state.ts"
 import type { QuorumPacket } from "./messages.ts"
 import type { Peer } from "./state.ts"
 
 /** The packets that bring a learner to the leader's history, and the last transaction that the learner then has. */
-export interface Plan {
+export interface SynchronisationPlan {
   readonly packets: readonly QuorumPacket[]
   readonly upTo: Zxid
 }
 
 /** The part of a leader's memory and disk that decides how it synchronises a learner. */
-export type LeaderHistory = Pick<Server, "tree" | "snapshot" | "snapshotZxid" | "log" | "lastProcessed"> &
+export type LeaderHistory = Pick<ZkServer, "tree" | "snapshot" | "snapshotZxid" | "log" | "lastProcessed"> &
   Pick<Peer, "committedLog"> & {
     /** The last transaction that counts as committed. The leader may not have applied it yet. */
     readonly committed: Zxid
@@ -22,8 +22,12 @@ export type LeaderHistory = Pick<Server, "tree" | "snapshot" | "snapshotZxid" | 
  * How a leader brings a learner to its own history: with the missing transactions, after a truncation, or with a
  * snapshot (`LearnerHandler.syncFollower`, rule zookeeper.synchronisation-plan).
  */
-export function planOf(leader: LeaderHistory, learnerZxid: Zxid, behaviour: ZooKeeperBehaviour): Plan {
-  if (behaviour.grain === "zab") return wholeHistory(leader)
+export function planSynchronisation(
+  leader: LeaderHistory,
+  learnerZxid: Zxid,
+  behaviour: ZooKeeperBehaviour,
+): SynchronisationPlan {
+  if (behaviour.grain === "zab") return planWholeHistory(leader)
   const { committedLog, committed } = leader
   const least = committedLog[0]?.zxid ?? committed
   const greatest = committedLog.at(-1)?.zxid ?? committed
@@ -31,11 +35,11 @@ export function planOf(leader: LeaderHistory, learnerZxid: Zxid, behaviour: ZooK
   if (learnerZxid > greatest && counterOf(learnerZxid) !== 0)
     return { packets: [{ kind: "TRUNC", zxid: greatest }], upTo: greatest }
   if (least <= learnerZxid && learnerZxid <= greatest)
-    return difference(committedLog, null, learnerZxid, behaviour) ?? snapshot(leader)
-  const logged = learnerZxid < least ? fromDisk(leader, learnerZxid, least, behaviour) : null
-  if (logged === null) return snapshot(leader)
+    return planDiff(committedLog, null, learnerZxid, behaviour) ?? planSnapshot(leader)
+  const logged = learnerZxid < least ? readTxnLog(leader, learnerZxid, least, behaviour) : null
+  if (logged === null) return planSnapshot(leader)
   const rest = committedLog.filter(({ zxid }) => zxid > (logged.at(-1)?.zxid ?? learnerZxid))
-  return difference([...logged, ...rest], leader.snapshotZxid, learnerZxid, behaviour) ?? snapshot(leader)
+  return planDiff([...logged, ...rest], leader.snapshotZxid, learnerZxid, behaviour) ?? planSnapshot(leader)
 }
 
 /**
@@ -43,12 +47,12 @@ export function planOf(leader: LeaderHistory, learnerZxid: Zxid, behaviour: ZooK
  * does not go back that far, or leaves a gap before the committed log (`ZKDatabase.getProposalsFromTxnLog`, and the
  * check for gaps in `LearnerHandler.syncFollower`). The last transaction of the leader's snapshot counts as logged.
  */
-function fromDisk(
+function readTxnLog(
   { log, snapshotZxid }: LeaderHistory,
   learnerZxid: Zxid,
   least: Zxid,
   behaviour: ZooKeeperBehaviour,
-): readonly Txn[] | null {
+): readonly ZkTxn[] | null {
   if (learnerZxid < snapshotZxid || hasLargeLog(behaviour)) return null
   const older = fromDraft(log).filter(({ zxid }) => zxid <= least)
   if (older.at(-1)?.zxid === least) return older
@@ -61,12 +65,12 @@ function fromDisk(
  * The committed transactions that a learner lacks (`queueCommittedProposals`). `base` is the transaction before them,
  * if it is known. Null if a truncation would cross an epoch or reach back too far, or if no transaction follows.
  */
-function difference(
-  committed: readonly Txn[],
+function planDiff(
+  committed: readonly ZkTxn[],
   base: Zxid | null,
   learnerZxid: Zxid,
   behaviour: ZooKeeperBehaviour,
-): Plan | null {
+): SynchronisationPlan | null {
   const later = committed.filter(({ zxid }) => zxid > learnerZxid)
   const rest = later.flatMap((txn): QuorumPacket[] => [
     { kind: "PROPOSAL", txn },
@@ -82,13 +86,13 @@ function difference(
   return before === null ? null : { packets: [{ kind: "TRUNC", zxid: before }, ...rest], upTo }
 }
 
-const snapshot = ({ tree, lastProcessed }: LeaderHistory): Plan => ({
+const planSnapshot = ({ tree, lastProcessed }: LeaderHistory): SynchronisationPlan => ({
   packets: [{ kind: "SNAP", zxid: lastProcessed, tree: fromDraft(tree) }],
   upTo: lastProcessed,
 })
 
 /** Everything that the leader has applied, as in Zab. Proposals that are not committed yet follow as proposals. */
-function wholeHistory({ snapshot: base, snapshotZxid, log, lastProcessed }: LeaderHistory): Plan {
+function planWholeHistory({ snapshot: base, snapshotZxid, log, lastProcessed }: LeaderHistory): SynchronisationPlan {
   const applied = fromDraft(log).filter(({ zxid }) => zxid <= lastProcessed)
   return { packets: [{ kind: "HISTORY", snapshot: fromDraft(base), snapshotZxid, log: applied }], upTo: lastProcessed }
 }

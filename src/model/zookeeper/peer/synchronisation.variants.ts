@@ -1,16 +1,17 @@
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import type { ZooKeeperDraft } from "../state.ts"
 import { peerOf } from "./peers.ts"
 
 /** A leader queued NEWLEADER before it took the snapshot, so transactions in the snapshot could follow it. */
-export const queuesNewLeaderEarly = ({ behaviour }: Ensemble): boolean => behaviour.newLeaderOrder === "beforeSnapshot"
+export const queuesNewLeaderEarly = ({ behaviour }: EnsembleSetup): boolean =>
+  behaviour.newLeaderOrder === "beforeSnapshot"
 
 /** A fix that no release has: a leader's history includes committed transactions that it has not applied yet. */
-export const includesUnapplied = ({ behaviour }: Ensemble): boolean => behaviour.truncation === "toCommitted"
+export const includesUnapplied = ({ behaviour }: EnsembleSetup): boolean => behaviour.truncation === "toCommitted"
 
 /** A fix that no release has: a leader forgets what a follower acknowledged before it connected again. */
-export const forgetsAcknowledgements = ({ behaviour }: Ensemble): boolean =>
+export const forgetsAcknowledgements = ({ behaviour }: EnsembleSetup): boolean =>
   behaviour.earlierAcknowledgements === "forgotten"
 
 /** The acknowledgements count again once the follower has received the transactions again. */

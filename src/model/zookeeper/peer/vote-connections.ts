@@ -1,6 +1,6 @@
 import { connected } from "../../network/channels.ts"
 import { type LinkName, linkName } from "../../network/state.ts"
-import { type Ensemble, serverIds } from "../ensemble.ts"
+import { type EnsembleSetup, serverIds } from "../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperView } from "../state.ts"
 
 /** The connection that carries the votes of two servers, among the links of the state. Only a scenario that can lose it lists it. */
@@ -8,7 +8,7 @@ export const voteConnection = (a: number, b: number): LinkName =>
   linkName(`${serverProcess(Math.min(a, b))} votes`, `${serverProcess(Math.max(a, b))} votes`)
 
 /** Whether the votes of a server reach another one, if that one is up (`QuorumCnxManager`, rule zookeeper.election-connections). */
-export function carriesVotes(state: ZooKeeperView, ensemble: Ensemble, from: number, to: number): boolean {
+export function carriesVotes(state: ZooKeeperView, ensemble: EnsembleSetup, from: number, to: number): boolean {
   const { links } = state
   if (!connected(links, serverProcess(from), serverProcess(to)) || links[voteConnection(from, to)] === false)
     return false
@@ -27,7 +27,7 @@ export function renewVoteConnections(draft: ZooKeeperDraft, id: number): void {
  * A server waited in vain for one with a larger number to open their connection (ZOOKEEPER-2164). It looks for a leader for the
  * first time since it started, so it has no connection yet. The other one opens connections only while it looks for a leader itself.
  */
-function isNeverCalledBack({ peers }: ZooKeeperView, { behaviour }: Ensemble, a: number, b: number): boolean {
+function isNeverCalledBack({ peers }: ZooKeeperView, { behaviour }: EnsembleSetup, a: number, b: number): boolean {
   if (behaviour.electionConnections !== "toWildcard") return false
   const smaller = peers[Math.min(a, b)]
   const larger = peers[Math.max(a, b)]
@@ -35,6 +35,6 @@ function isNeverCalledBack({ peers }: ZooKeeperView, { behaviour }: Ensemble, a:
 }
 
 /** A server opened one connection after another, so a server that did not respond held up all its votes (ZOOKEEPER-3756). */
-const waitsForAnotherServer = ({ links }: ZooKeeperView, { behaviour, servers }: Ensemble, id: number): boolean =>
+const waitsForAnotherServer = ({ links }: ZooKeeperView, { behaviour, servers }: EnsembleSetup, id: number): boolean =>
   behaviour.electionConnections === "oneAfterAnother" &&
   serverIds(servers).some((other) => other !== id && !connected(links, serverProcess(id), serverProcess(other)))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { soundBehaviour } from "../behaviour/index.ts"
+import { defaultZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Vote } from "./state.ts"
 import { beats } from "./vote.ts"
 
@@ -7,10 +7,10 @@ const vote = (leader: number, zxid = 10, epoch = 1): Vote => ({ leader, zxid, ep
 
 describe("the order of votes", () => {
   test("a later epoch, then a later transaction, then a larger number", () => {
-    expect(beats(vote(1, 5, 2), vote(3, 9, 1), soundBehaviour)).toBe(true)
-    expect(beats(vote(1, 9, 1), vote(3, 5, 1), soundBehaviour)).toBe(true)
-    expect(beats(vote(2), vote(1), soundBehaviour)).toBe(true)
-    expect(beats(vote(1), vote(1), soundBehaviour)).toBe(false)
+    expect(beats(vote(1, 5, 2), vote(3, 9, 1), defaultZooKeeperBehaviour)).toBe(true)
+    expect(beats(vote(1, 9, 1), vote(3, 5, 1), defaultZooKeeperBehaviour)).toBe(true)
+    expect(beats(vote(2), vote(1), defaultZooKeeperBehaviour)).toBe(true)
+    expect(beats(vote(1), vote(1), defaultZooKeeperBehaviour)).toBe(false)
   })
 
   test("with ZOOKEEPER-1419, each of two votes can beat the other", () => {

@@ -2,7 +2,7 @@ import { applyRule } from "../../apply-rule.ts"
 import type { Rules } from "../../rules.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { Server, ZooKeeperView } from "../state.ts"
+import type { ZkServer, ZooKeeperView } from "../state.ts"
 import { isLaterVote } from "../vote-order.ts"
 import type { Vote } from "./state.ts"
 
@@ -25,7 +25,7 @@ export function ownVote({ servers }: ZooKeeperView, id: number, source: ZooKeepe
 }
 
 /** The last zxid that a server names in its vote. */
-export function lastZxidOf({ log, lastProcessed }: Server, source: ZooKeeperBehaviour["lastZxid"]): Zxid {
+export function lastZxidOf({ log, lastProcessed }: ZkServer, source: ZooKeeperBehaviour["lastZxid"]): Zxid {
   return source === "log" ? (log.at(-1)?.zxid ?? 0) : lastProcessed
 }
 

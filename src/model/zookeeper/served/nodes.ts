@@ -1,5 +1,5 @@
 import { parentOf } from "../data/tree.ts"
-import type { Path, Tree, Znode } from "../state.ts"
+import type { DataTree, Znode, ZnodePath } from "../state.ts"
 
 /* The znodes of an ensemble whose clients are outside the model. */
 
@@ -10,7 +10,7 @@ export interface Acl {
 }
 
 /** The `data` of a znode: all that real clients see of it, and that no rule of replication reads. */
-export interface Content {
+export interface ZnodeContent {
   readonly bytes: Uint8Array | null
   readonly acl: readonly Acl[]
   readonly aversion: number
@@ -20,9 +20,9 @@ export interface Content {
   readonly isContainer: boolean
 }
 
-export const contentOf = ({ data }: Znode): Content => data as Content
+export const contentOf = ({ data }: Znode): ZnodeContent => data as ZnodeContent
 
-export const withContent = (node: Znode, changed: Partial<Content>): Znode => ({
+export const withContent = (node: Znode, changed: Partial<ZnodeContent>): Znode => ({
   ...node,
   data: { ...contentOf(node), ...changed },
 })
@@ -30,7 +30,7 @@ export const withContent = (node: Znode, changed: Partial<Content>): Znode => ({
 /** `ZooDefs.Perms.ALL`: one bit each for read, write, create, delete and admin. */
 const allPermissions = 31
 
-export const blankContent: Content = {
+export const blankContent: ZnodeContent = {
   bytes: new Uint8Array(),
   acl: [{ permissions: allPermissions, scheme: "world", id: "anyone" }],
   aversion: 0,
@@ -41,12 +41,12 @@ export const blankContent: Content = {
 }
 
 /** The nodes that every ensemble has, and that nobody can delete. */
-export const systemPaths: readonly Path[] = ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]
+export const systemPaths: readonly ZnodePath[] = ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]
 
-const childrenAtFirst = (path: Path): number =>
+const childrenAtFirst = (path: ZnodePath): number =>
   systemPaths.filter((one) => one !== "/" && parentOf(one) === path).length
 
-export function firstTree(): Tree {
+export function firstTree(): DataTree {
   const node: Znode = { data: blankContent, version: 0, czxid: 0, mzxid: 0, pzxid: 0, creates: 0, ephemeralOwner: null }
   const nodes = systemPaths.map((path) => [path, withContent(node, { numChildren: childrenAtFirst(path) })])
   return { nodes: Object.fromEntries(nodes), sessions: {} }
@@ -57,7 +57,7 @@ export const isValidPath = (path: string): boolean =>
   path === "/" || (path.startsWith("/") && !/\/\.{0,2}(\/|$)|[\p{Cc}\ud800-\uf8ff\ufff0-\u{10ffff}]/u.test(path))
 
 /** The containers that have lost their last child (`ContainerManager.getCandidates`). */
-export const emptiedContainers = ({ nodes }: Tree): readonly Path[] =>
+export const listEmptiedContainers = ({ nodes }: DataTree): readonly ZnodePath[] =>
   Object.entries(nodes)
     .filter(([, node]) => contentOf(node).isContainer && node.creates > 0 && contentOf(node).numChildren === 0)
     .map(([path]) => path)

@@ -1,7 +1,7 @@
 import { castDraft } from "immer"
 import { linkName, type ProcessName } from "../../network/state.ts"
 import { freshClient } from "../client/connection.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { initialHistory, initialServers } from "../initial.ts"
 import { leaderFor } from "../leaders.ts"
 import { initialPeers } from "../peer/initial.ts"
@@ -11,7 +11,7 @@ import { serverProcess, type ZooKeeperDraft, type ZooKeeperState } from "../stat
 import { firstTree } from "./nodes.ts"
 
 /** The state of an ensemble whose clients come and go. Nothing searches it, so effects change it in place. */
-export function openState({ servers, behaviour }: Ensemble): ZooKeeperDraft {
+export function createServedState({ servers, behaviour }: EnsembleSetup): ZooKeeperDraft {
   const tree = firstTree()
   return castDraft<ZooKeeperState>({
     servers: initialServers(servers, tree, behaviour),
@@ -25,22 +25,22 @@ export function openState({ servers, behaviour }: Ensemble): ZooKeeperDraft {
 }
 
 /** One connection of a real client, which is a client of its own to the model. */
-export interface Visitor {
+export interface ServedZkClient {
   readonly name: ProcessName
   readonly server: number
 }
 
-export const channelTo = ({ name, server }: Visitor): string => linkName(serverProcess(server), name)
+export const channelTo = ({ name, server }: ServedZkClient): string => linkName(serverProcess(server), name)
 
-export function addVisitor(state: ZooKeeperDraft, visitor: Visitor): void {
-  state.zkClients[visitor.name] = castDraft(freshClient)
-  state.zkChannels[channelTo(visitor)] = []
+export function addServedClient(state: ZooKeeperDraft, client: ServedZkClient): void {
+  state.zkClients[client.name] = castDraft(freshClient)
+  state.zkChannels[channelTo(client)] = []
 }
 
-export function removeVisitor(state: ZooKeeperDraft, visitor: Visitor): void {
-  forgetClientConnection(state, visitor.server, visitor.name)
-  delete state.zkClients[visitor.name]
-  delete state.zkChannels[channelTo(visitor)]
+export function removeServedClient(state: ZooKeeperDraft, client: ServedZkClient): void {
+  forgetClientConnection(state, client.server, client.name)
+  delete state.zkClients[client.name]
+  delete state.zkChannels[channelTo(client)]
 }
 
 /** A leader and its followers, which have applied all that they logged, take a snapshot. So no log grows while a server is down. */

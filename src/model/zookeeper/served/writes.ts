@@ -1,17 +1,17 @@
-import type { Write, ZkError } from "../data/operations.ts"
+import type { ZkError, ZkWrite } from "../data/operations.ts"
 import { prepare } from "../data/prepare.ts"
 import { changeNodes, parentOf } from "../data/tree.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { WatchEvent } from "../messages.ts"
-import type { Path, SessionId, Tree, Txn, Znode } from "../state.ts"
-import { type Acl, blankContent, type Content, contentOf, isValidPath, systemPaths, withContent } from "./nodes.ts"
+import type { ZkWatchEvent } from "../messages.ts"
+import type { DataTree, SessionId, ZkTxn, Znode, ZnodePath } from "../state.ts"
+import { type Acl, blankContent, contentOf, isValidPath, systemPaths, withContent, type ZnodeContent } from "./nodes.ts"
 
 /* `prepare` decides the writes of real clients too. This adds what only they send or see: bad arguments, ACLs, times, the order of events. */
 
 /** An empty ACL is invalid. */
-export type OpenWrite = { readonly path: Path } & (
-  | ({ readonly op: "create"; readonly flags: number } & Pick<Content, "bytes" | "acl">)
-  | { readonly op: "setData"; readonly bytes: Content["bytes"]; readonly version: number }
+export type ServedZkWrite = { readonly path: ZnodePath } & (
+  | ({ readonly op: "create"; readonly flags: number } & Pick<ZnodeContent, "bytes" | "acl">)
+  | { readonly op: "setData"; readonly bytes: ZnodeContent["bytes"]; readonly version: number }
   | { readonly op: "setAcl"; readonly acl: readonly Acl[]; readonly version: number }
   | { readonly op: "delete" | "check"; readonly version: number }
 )
@@ -20,7 +20,7 @@ type WriteError = ZkError | "BadArguments" | "InvalidACL" | "Unimplemented" | "Q
 
 /** A node right after the write that named it. */
 export interface WrittenNode {
-  readonly path: Path
+  readonly path: ZnodePath
   readonly node: Znode | null
 }
 
@@ -37,8 +37,8 @@ interface Header {
 }
 
 interface Change {
-  readonly path: Path
-  readonly changes: Txn["changes"]
+  readonly path: ZnodePath
+  readonly changes: ZkTxn["changes"]
 }
 
 /** `CreateMode`, by its flags. */
@@ -46,21 +46,21 @@ const modes = ["", "ephemeral", "sequential", "ephemeral sequential", "container
 
 /** The transaction of one write, or of a multi. A failed one uses its zxid too. */
 export function prepareWrites(
-  tree: Tree,
-  writes: readonly OpenWrite[],
+  tree: DataTree,
+  writes: readonly ServedZkWrite[],
   header: Header,
-): WriteOutcome & { readonly txn: Txn } {
-  const empty: Txn = { zxid: header.zxid, changes: {}, session: null }
+): WriteOutcome & { readonly txn: ZkTxn } {
+  const empty: ZkTxn = { zxid: header.zxid, changes: {}, session: null }
   const working = writes.length > 1 ? { ...tree.nodes } : undefined
-  const now: Tree = { ...tree, nodes: working ?? tree.nodes }
-  const changes: Record<Path, Znode | null> = {}
-  const events: WatchEvent[] = []
+  const now: DataTree = { ...tree, nodes: working ?? tree.nodes }
+  const changes: Record<ZnodePath, Znode | null> = {}
+  const events: ZkWatchEvent[] = []
   const written: WrittenNode[] = []
   for (const write of writes) {
-    const change = mistakeIn(write, now) ?? changeOf(now, write, header)
+    const change = validateWrite(write, now) ?? prepareChange(now, write, header)
     if (typeof change === "string") return { written, error: change, txn: empty }
     Object.assign(changes, change.changes)
-    events.push(...eventsOf(write, change.path))
+    events.push(...listWatchEvents(write, change.path))
     written.push({ path: change.path, node: change.changes[change.path] ?? null })
     if (working) changeNodes(working, change.changes)
   }
@@ -68,7 +68,7 @@ export function prepareWrites(
 }
 
 /** The checks of `PrepRequestProcessor` that come before a node is looked up. */
-function mistakeIn(write: OpenWrite, { nodes }: Tree): WriteError | undefined {
+function validateWrite(write: ServedZkWrite, { nodes }: DataTree): WriteError | undefined {
   const { op, path } = write
   if (!path.startsWith("/") || path.includes("\0")) return "BadArguments"
   if (op === "delete") return systemPaths.includes(path) ? "BadArguments" : undefined
@@ -80,10 +80,10 @@ function mistakeIn(write: OpenWrite, { nodes }: Tree): WriteError | undefined {
   return op === "create" && !nodes[parentOf(path)] ? "NoNode" : "BadArguments"
 }
 
-function changeOf(tree: Tree, write: OpenWrite, { session, zxid, time }: Header): Change | WriteError {
+function prepareChange(tree: DataTree, write: ServedZkWrite, { session, zxid, time }: Header): Change | WriteError {
   const node = tree.nodes[write.path]
-  if (write.op === "setAcl") return node ? aclChange(node, write) : "NoNode"
-  const { result, txn } = prepare(partFor(write, tree), session, inModel(write, node, time), zxid)
+  if (write.op === "setAcl") return node ? prepareAclChange(node, write) : "NoNode"
+  const { result, txn } = prepare(narrowTree(write, tree), session, toModelWrite(write, node, time), zxid)
   if (!result.ok) return result.error
   const { path = write.path } = result
   const changes = { ...txn?.changes }
@@ -96,30 +96,33 @@ function changeOf(tree: Tree, write: OpenWrite, { session, zxid, time }: Header)
 }
 
 /** `prepare` searches the whole tree for the children of a node to delete. For a leaf, it needs only the leaf and its parent. */
-function partFor({ op, path }: OpenWrite, tree: Tree): Tree {
+function narrowTree({ op, path }: ServedZkWrite, tree: DataTree): DataTree {
   const node = tree.nodes[path]
   const parent = tree.nodes[parentOf(path)]
   const isLeaf = op === "delete" && node && parent && contentOf(node).numChildren === 0
   return isLeaf ? { ...tree, nodes: { [path]: node, [parentOf(path)]: parent } } : tree
 }
 
-function aclChange(node: Znode, { path, acl, version }: Extract<OpenWrite, { op: "setAcl" }>): Change | WriteError {
+function prepareAclChange(
+  node: Znode,
+  { path, acl, version }: Extract<ServedZkWrite, { op: "setAcl" }>,
+): Change | WriteError {
   const { aversion } = contentOf(node)
   if (version !== -1 && version !== aversion) return "BadVersion"
   return { path, changes: { [path]: withContent(node, { acl, aversion: aversion + 1 }) } }
 }
 
-function inModel(write: Exclude<OpenWrite, { op: "setAcl" }>, node: Znode | undefined, time: number): Write {
+function toModelWrite(write: Exclude<ServedZkWrite, { op: "setAcl" }>, node: Znode | undefined, time: number): ZkWrite {
   if (write.op === "setData")
     return { ...write, data: node && withContent(node, { bytes: write.bytes, mtime: time }).data }
   if (write.op !== "create") return write
   const { op, path, bytes, acl, flags } = write
   const is = (kind: string): boolean => modes[flags]?.includes(kind) === true
-  const data: Content = { ...blankContent, bytes, acl, ctime: time, mtime: time, isContainer: is("container") }
+  const data: ZnodeContent = { ...blankContent, bytes, acl, ctime: time, mtime: time, isContainer: is("container") }
   return { op, path, data, ephemeral: is("ephemeral"), sequential: is("sequential") }
 }
 
-function eventsOf({ op }: OpenWrite, path: Path): readonly WatchEvent[] {
+function listWatchEvents({ op }: ServedZkWrite, path: ZnodePath): readonly ZkWatchEvent[] {
   if (op === "setData") return [{ type: "NodeDataChanged", path }]
   if (op === "setAcl" || op === "check") return []
   return [

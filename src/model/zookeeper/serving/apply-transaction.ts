@@ -5,7 +5,7 @@ import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import { applyTxn, fromDraft } from "../data/tree.ts"
 import type { ZkMessage } from "../messages.ts"
 import { serverOf } from "../servers.ts"
-import { serverProcess, type Txn, type ZooKeeperDraft } from "../state.ts"
+import { serverProcess, type ZkTxn, type ZooKeeperDraft } from "../state.ts"
 import { closeClientConnection } from "./close-connection.ts"
 import { fireWatches } from "./watches.ts"
 
@@ -17,7 +17,7 @@ export function applyToServer(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
-  txn: Txn,
+  txn: ZkTxn,
   requester: ProcessName | null = null,
 ): void {
   const server = serverOf(draft, id)

@@ -2,12 +2,19 @@ import { invariant } from "../../../support/errors.ts"
 import { send } from "../../network/channels.ts"
 import { linkName, type ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
-import type { Read, Result } from "../data/operations.ts"
+import type { ZkRead, ZkResult } from "../data/operations.ts"
 import { stat } from "../data/prepare.ts"
-import { children, fromDraft } from "../data/tree.ts"
+import { fromDraft, listChildren } from "../data/tree.ts"
 import { counterOf, type Zxid } from "../data/zxid.ts"
 import type { ZkMessage } from "../messages.ts"
-import { type Server, serverProcess, type Tree, type WatchName, watchName, type ZooKeeperDraft } from "../state.ts"
+import {
+  type DataTree,
+  serverProcess,
+  type WatchName,
+  watchName,
+  type ZkServer,
+  type ZooKeeperDraft,
+} from "../state.ts"
 import { arm } from "./watches.ts"
 
 /**
@@ -17,7 +24,7 @@ import { arm } from "./watches.ts"
  */
 export function shownZxid(
   { history }: ZooKeeperDraft,
-  { lastProcessed, log, snapshotZxid }: Server,
+  { lastProcessed, log, snapshotZxid }: ZkServer,
   { newEpochZxid }: ZooKeeperBehaviour,
 ): Zxid {
   if (newEpochZxid === "shown" || counterOf(lastProcessed) !== 0) return lastProcessed
@@ -25,18 +32,18 @@ export function shownZxid(
   return Math.max(0, ...known.filter((zxid) => zxid < lastProcessed && counterOf(zxid) !== 0))
 }
 
-export type Response = Extract<ZkMessage, { kind: "Response" }>
+export type ZkResponseMessage = Extract<ZkMessage, { kind: "Response" }>
 
 /** Reads from the server's own tree, however old it is, and sets a watch if requested. */
 export function read(
   draft: ZooKeeperDraft,
   id: number,
   client: ProcessName,
-  operation: Read,
+  operation: ZkRead,
   armed: Record<WatchName, Zxid>,
-): Result {
+): ZkResult {
   const { op, path, watch } = operation
-  const tree: Tree = fromDraft(draft.servers[id]?.tree ?? { nodes: {}, sessions: {} })
+  const tree: DataTree = fromDraft(draft.servers[id]?.tree ?? { nodes: {}, sessions: {} })
   const node = tree.nodes[path]
   if (watch && (node || op === "exists")) {
     const nodeWatch = node ? "data" : "exist"
@@ -45,7 +52,7 @@ export function read(
     arm(draft, id, client, name)
   }
   if (!node) return { ok: false, error: "NoNode", path }
-  if (op === "getChildren") return { ok: true, path, children: children(tree, path), pzxid: node.pzxid }
+  if (op === "getChildren") return { ok: true, path, children: listChildren(tree, path), pzxid: node.pzxid }
   return stat(path, node)
 }
 
@@ -55,7 +62,7 @@ export function sendResponse(
   behaviour: ZooKeeperBehaviour,
   id: number,
   client: ProcessName,
-  response: Response,
+  response: ZkResponseMessage,
 ): void {
   const channel = draft.zkChannels[linkName(serverProcess(id), client)]
   invariant(channel, `no channel from server ${id} to ${client}`)

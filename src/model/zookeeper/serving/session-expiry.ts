@@ -3,7 +3,7 @@ import { invariant } from "../../../support/errors.ts"
 import { carries, connected, peekMessage } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import { leaderFor } from "../leaders.ts"
 import { awaitsSession } from "../peer/abandon-requests.ts"
 import { isServing } from "../servers.ts"
@@ -12,7 +12,7 @@ import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"
 import { lateRemovalOfEphemerals } from "./session-expiry.variants.ts"
 
 /** The leader ends sessions that their clients have not closed. */
-export const sessionActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const sessionActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   expireLostSession(ensemble),
   expireSession(ensemble),
   ...lateRemovalOfEphemerals(ensemble),
@@ -22,7 +22,7 @@ export const sessionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
  * The leader expires the session of a living client in contact, which was too slow. The client still believes in its
  * session until it receives a message about it.
  */
-const expireSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const expireSession = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { client: ProcessName }>("ExpireSession", {
     kind: "fault",
     spends: "sessionExpiries",
@@ -31,7 +31,7 @@ const expireSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
     guard: (state, { client }) => {
       if (!state.zkClients[client]?.alive) return false
       const leader = writableLeader(state, ensemble)
-      return leader !== null && sessionToEnd(state, leader, client, false) !== null
+      return leader !== null && findSessionToEnd(state, leader, client, false) !== null
     },
     effect: (draft, { client }) => endSessionOf(draft, ensemble, client, false),
   })
@@ -40,26 +40,26 @@ const expireSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
  * The leader expires the oldest session of a client that is dead or that no server can reach. A client notices that it is cut
  * off before its session expires, and gives up its lock.
  */
-const expireLostSession = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const expireLostSession = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { client: ProcessName }>("ExpireLostSession", {
     kind: "protocol",
     cites: ["zookeeper.session-expiry", "zookeeper.close-session", "zookeeper.ephemeral"],
     choices: ensemble.clients.map((client) => ({ client })),
     guard: (state, { client }) => {
       const leader = writableLeader(state, ensemble)
-      return leader !== null && sessionToEnd(state, leader, client, true) !== null
+      return leader !== null && findSessionToEnd(state, leader, client, true) !== null
     },
     effect: (draft, { client }) => endSessionOf(draft, ensemble, client, true),
   })
 
 function endSessionOf(
   draft: Parameters<typeof endSession>[0],
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   name: ProcessName,
   isLost: boolean,
 ): void {
   const leader = writableLeader(draft, ensemble)
-  const session = leader === null ? null : sessionToEnd(draft, leader, name, isLost)
+  const session = leader === null ? null : findSessionToEnd(draft, leader, name, isLost)
   invariant(leader !== null && session !== null, `no session of ${name} to end`)
   endSession(draft, ensemble, leader, session)
   const client = draft.zkClients[name]
@@ -67,7 +67,12 @@ function endSessionOf(
 }
 
 /** The oldest session of a client on the leader that is out of contact, or in contact, as requested. */
-function sessionToEnd(state: ZooKeeperView, leaderId: number, name: ProcessName, isLost: boolean): SessionId | null {
+function findSessionToEnd(
+  state: ZooKeeperView,
+  leaderId: number,
+  name: ProcessName,
+  isLost: boolean,
+): SessionId | null {
   const { sessions } = newestTreeOf(state, leaderId)
   let found: SessionId | null = null
   for (const key in sessions) {
@@ -85,7 +90,7 @@ function isInContact(state: ZooKeeperView, leaderId: number, name: ProcessName, 
   const client = state.zkClients[name]
   if (!client?.alive) return false
   if (client.server !== null && isAttached(state, leaderId, name, client.server, session)) return true
-  if (client.session !== session && !isOnItsWay(state, name, client, session))
+  if (client.session !== session && !isResponseInFlight(state, name, client, session))
     return isBeingOpened(state, name, session)
   for (let id = 1; state.servers[id] !== undefined; id += 1)
     if (couldConnect(state, leaderId, name, client, id)) return true
@@ -93,7 +98,12 @@ function isInContact(state: ZooKeeperView, leaderId: number, name: ProcessName, 
 }
 
 /** Whether the response that gives a client this new session is on its way. */
-function isOnItsWay(state: ZooKeeperView, name: ProcessName, { server }: ZkClient, session: SessionId): boolean {
+function isResponseInFlight(
+  state: ZooKeeperView,
+  name: ProcessName,
+  { server }: ZkClient,
+  session: SessionId,
+): boolean {
   const next = server === null ? undefined : peekMessage(state.zkChannels, state.links, serverProcess(server), name)
   return next?.kind === "ConnectResponse" && next.session === session
 }

@@ -1,14 +1,14 @@
 import { type Action, action } from "../../../engine/model.ts"
 import { invariant } from "../../../support/errors.ts"
-import type { Ensemble } from "../ensemble.ts"
+import type { EnsembleSetup } from "../ensemble.ts"
 import type { SessionId, ZooKeeperState, ZooKeeperView } from "../state.ts"
 import { endSession, newestTreeOf, writableLeader } from "./leader-writes.ts"
 
 /** A wrong leader deletes the ephemeral nodes of an ended session in a transaction of their own. */
-export const lateRemovalOfEphemerals = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] =>
+export const lateRemovalOfEphemerals = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] =>
   ensemble.behaviour.sessionEnd === "removesEphemeralsLater" ? [removeEphemerals(ensemble)] : []
 
-const removeEphemerals = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const removeEphemerals = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, Record<string, never>>("RemoveEphemerals", {
     kind: "protocol",
     cites: ["zookeeper.ephemeral", "zookeeper.close-session"],

@@ -3,14 +3,14 @@ import { send } from "../../network/channels.ts"
 import type { ProcessName } from "../../network/state.ts"
 import type { ZooKeeperBehaviour } from "../behaviour/index.ts"
 import type { Zxid } from "../data/zxid.ts"
-import type { WatchEvent, ZkMessage } from "../messages.ts"
+import type { ZkMessage, ZkWatchEvent } from "../messages.ts"
 import {
   type ClientConnection,
-  type Path,
+  type DataTree,
   serverProcess,
-  type Tree,
-  type Txn,
   type WatchName,
+  type ZkTxn,
+  type ZnodePath,
   type ZooKeeperDraft,
 } from "../state.ts"
 
@@ -18,8 +18,8 @@ import {
  * The events that a transaction causes, by path. If a multi deletes a node and creates it again, watchers only see that
  * it was deleted.
  */
-function eventsOf(before: Tree, { zxid, changes }: Txn): WatchEvent[] {
-  const events: WatchEvent[] = []
+function listWatchEvents(before: DataTree, { zxid, changes }: ZkTxn): ZkWatchEvent[] {
+  const events: ZkWatchEvent[] = []
   for (const path of Object.keys(changes).sort()) {
     const was = before.nodes[path]
     const is = changes[path]
@@ -38,15 +38,15 @@ export function fireWatches(
   draft: ZooKeeperDraft,
   behaviour: ZooKeeperBehaviour,
   id: number,
-  before: Tree,
-  txn: Txn,
+  before: DataTree,
+  txn: ZkTxn,
 ): void {
   const connections = current(draft.servers[id]?.connections ?? {})
   const names = Object.keys(connections).sort()
   if (names.length === 0) return
-  const isWatching = (name: ProcessName, { path }: WatchEvent) =>
+  const isWatching = (name: ProcessName, { path }: ZkWatchEvent) =>
     connections[name]?.dataWatches.includes(path) || connections[name]?.childWatches.includes(path)
-  for (const event of txn.events ?? eventsOf(before, txn))
+  for (const event of txn.events ?? listWatchEvents(before, txn))
     for (const name of names) {
       const hasFired = isWatching(name, event) && fire(draft, behaviour, id, name, event)
       if (hasFired || alwaysWatches(connections[name], event))
@@ -54,7 +54,7 @@ export function fireWatches(
     }
 }
 
-const alwaysWatches = (connection: ClientConnection | undefined, { type, path }: WatchEvent): boolean | undefined =>
+const alwaysWatches = (connection: ClientConnection | undefined, { type, path }: ZkWatchEvent): boolean | undefined =>
   connection?.persistentWatches?.includes(path) ||
   (type !== "NodeChildrenChanged" &&
     connection?.recursiveWatches?.some((top) => top === "/" || `${path}/`.startsWith(`${top}/`)))
@@ -65,7 +65,7 @@ function fire(
   behaviour: ZooKeeperBehaviour,
   id: number,
   name: ProcessName,
-  event: WatchEvent,
+  event: ZkWatchEvent,
 ): boolean {
   const connection = draft.servers[id]?.connections[name]
   if (!connection) return false
@@ -81,7 +81,7 @@ function fire(
 export function arm(draft: ZooKeeperDraft, id: number, name: ProcessName, watch: WatchName): void {
   const connection = draft.servers[id]?.connections[name]
   if (!connection) return
-  const { table, path } = partsOf(watch)
+  const { table, path } = parseWatchName(watch)
   const paths = table === "child" ? connection.childWatches : connection.dataWatches
   if (paths.includes(path)) return
   paths.push(path)
@@ -96,13 +96,13 @@ export function rearm(
   draft: ZooKeeperDraft,
   id: number,
   name: ProcessName,
-  tree: Tree,
+  tree: DataTree,
   watches: readonly WatchName[],
   seen: Zxid,
 ): void {
   const sent = new Set<string>()
   for (const watch of watches) {
-    const event = missed(tree, watch, seen)
+    const event = findMissedEvent(tree, watch, seen)
     if (event === null) arm(draft, id, name, watch)
     else if (!sent.has(`${event.type} ${event.path}`)) {
       sent.add(`${event.type} ${event.path}`)
@@ -111,8 +111,8 @@ export function rearm(
   }
 }
 
-function missed({ nodes }: Tree, watch: WatchName, seen: Zxid): WatchEvent | null {
-  const { table, path } = partsOf(watch)
+function findMissedEvent({ nodes }: DataTree, watch: WatchName, seen: Zxid): ZkWatchEvent | null {
+  const { table, path } = parseWatchName(watch)
   const node = nodes[path]
   if (table === "exist") return node ? { type: "NodeCreated", path } : null
   if (!node) return { type: "NodeDeleted", path }
@@ -120,7 +120,7 @@ function missed({ nodes }: Tree, watch: WatchName, seen: Zxid): WatchEvent | nul
   return node.pzxid > seen ? { type: "NodeChildrenChanged", path } : null
 }
 
-function partsOf(watch: WatchName): { readonly table: string; readonly path: Path } {
+function parseWatchName(watch: WatchName): { readonly table: string; readonly path: ZnodePath } {
   const at = watch.indexOf(":")
   return { table: watch.slice(0, at), path: watch.slice(at + 1) }
 }

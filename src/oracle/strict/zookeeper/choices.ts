@@ -1,6 +1,6 @@
 import * as fc from "fast-check"
-import { children, parentOf } from "../../../model/zookeeper/data/tree.ts"
-import type { Tree } from "../../../model/zookeeper/state.ts"
+import { listChildren, parentOf } from "../../../model/zookeeper/data/tree.ts"
+import type { DataTree } from "../../../model/zookeeper/state.ts"
 import { oneOf } from "../core/feature.ts"
 import type { Part } from "./operations.ts"
 import { newValue, type State } from "./state.ts"
@@ -21,13 +21,13 @@ const pick = (paths: readonly string[], place: number): string => paths[place % 
 export const somePath = (place: number): string => pick(usualPaths, place)
 
 /** A node that exists. The root comes last. */
-export const livePath = ({ nodes }: Tree, place: number): string =>
+export const livePath = ({ nodes }: DataTree, place: number): string =>
   pick([...Object.keys(nodes).filter((path) => path !== "/"), "/"], place)
 
 export const childOf = (parent: string, name: string): string => `${parent === "/" ? "" : parent}/${name}`
 
 /** A path on which a write succeeds, if there is one. */
-export function pathFor(tree: Tree, f: Part["f"], place: number): string {
+export function pathFor(tree: DataTree, f: Part["f"], place: number): string {
   const { nodes } = tree
   if (f === "create")
     return pick(
@@ -36,7 +36,7 @@ export function pathFor(tree: Tree, f: Part["f"], place: number): string {
     )
   if (f !== "delete") return livePath(tree, place)
   return pick(
-    Object.keys(nodes).filter((path) => path !== "/" && children(tree, path).length === 0),
+    Object.keys(nodes).filter((path) => path !== "/" && listChildren(tree, path).length === 0),
     place,
   )
 }
@@ -45,7 +45,7 @@ export const partAt = (state: State, f: Part["f"], path: string): Part =>
   f === "create" || f === "set" ? { f, path, value: newValue(state) } : { f, path }
 
 /** The part requires a version that is `offset` beside that of its node. */
-export function withVersion({ nodes }: Tree, part: Part, offset: number): Part {
+export function withVersion({ nodes }: DataTree, part: Part, offset: number): Part {
   const version = (nodes[part.path]?.version ?? 0) + offset
   return { ...part, version: version < 0 ? 1 : version }
 }

@@ -1,4 +1,4 @@
-import { created, emptyTree } from "../../../model/zookeeper/data/tree.ts"
+import { emptyTree, prepareCreate } from "../../../model/zookeeper/data/tree.ts"
 import type { StrictModel } from "../core/feature.ts"
 import { ephemeral, sequential } from "./features/kinds.ts"
 import { multi } from "./features/multi.ts"
@@ -26,7 +26,7 @@ export const zooKeeperModel: StrictModel<State, Offer> = {
     }
     const expect = [[nodeRules["valid-writes-succeed"], {}], risingZxid(state)] as const
     const answer = yield* ask("createRoot", {}, { says: "create the root of the run", expect, writes: true })
-    const tree = { nodes: created(emptyTree(), "/", "", null, 0), sessions: {} }
+    const tree = { nodes: prepareCreate(emptyTree(), "/", "", null, 0), sessions: {} }
     state.log.push({ tree, changes: [], zxid: zxidIn(state, answer) })
     return state
   },

@@ -1,7 +1,7 @@
-import type { Write, ZkError } from "../../../model/zookeeper/data/operations.ts"
+import type { ZkError, ZkWrite } from "../../../model/zookeeper/data/operations.ts"
 import { prepare } from "../../../model/zookeeper/data/prepare.ts"
 import { applyTxn, parentOf } from "../../../model/zookeeper/data/tree.ts"
-import type { Tree } from "../../../model/zookeeper/state.ts"
+import type { DataTree } from "../../../model/zookeeper/state.ts"
 import type { Part } from "./operations.ts"
 import { type Change, now, type Session, type State, treeOf } from "./state.ts"
 
@@ -14,14 +14,14 @@ export interface Done extends Part {
 
 /** What some parts do, one after another, up to the first that fails. */
 export interface Plan {
-  readonly tree: Tree
+  readonly tree: DataTree
   readonly changes: readonly Change[]
   readonly done: readonly Done[]
   readonly error?: ZkError
 }
 
 export function planOf(state: State, { number }: Session, parts: readonly Part[]): Plan {
-  let tree: Tree = { nodes: treeOf(state).nodes, sessions: { [number]: { client: "" } } }
+  let tree: DataTree = { nodes: treeOf(state).nodes, sessions: { [number]: { client: "" } } }
   const done: Done[] = []
   for (const part of parts) {
     const { result, txn } = prepare(tree, number, writeOf(part), now(state) + 1)
@@ -33,7 +33,7 @@ export function planOf(state: State, { number }: Session, parts: readonly Part[]
   return { tree, changes: done.flatMap(changesOf), done }
 }
 
-function writeOf({ f, value: data, version = -1, ...rest }: Part): Write {
+function writeOf({ f, value: data, version = -1, ...rest }: Part): ZkWrite {
   return { op: f === "set" ? "setData" : f, data, version, ...rest }
 }
 

@@ -1,5 +1,5 @@
-import { children } from "../../../model/zookeeper/data/tree.ts"
-import type { Tree } from "../../../model/zookeeper/state.ts"
+import { listChildren } from "../../../model/zookeeper/data/tree.ts"
+import type { DataTree } from "../../../model/zookeeper/state.ts"
 import type { Steps } from "../core/exchange.ts"
 import { anyError, atLeast, matches, type Pattern } from "../core/pattern.ts"
 import type { Rule } from "../core/rule.ts"
@@ -93,9 +93,9 @@ function* readLagging(state: State, session: Session, operation: Read): Steps {
   )
 }
 
-function shownIn(tree: Tree, { f, path }: Read): Pattern<Said> {
+function shownIn(tree: DataTree, { f, path }: Read): Pattern<Said> {
   const node = tree.nodes[path]
   if (f === "exists") return { exists: node !== undefined }
   if (node === undefined) return { error: "NoNode" }
-  return f === "get" ? { value: String(node.data ?? "") } : { children: children(tree, path) }
+  return f === "get" ? { value: String(node.data ?? "") } : { children: listChildren(tree, path) }
 }

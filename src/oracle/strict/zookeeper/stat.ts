@@ -1,5 +1,5 @@
-import { children, cversion } from "../../../model/zookeeper/data/tree.ts"
-import type { Tree, Znode } from "../../../model/zookeeper/state.ts"
+import { cversion, listChildren } from "../../../model/zookeeper/data/tree.ts"
+import type { DataTree, Znode } from "../../../model/zookeeper/state.ts"
 import { atLeast, type Matcher } from "../core/pattern.ts"
 import type { Expected, Said } from "./operations.ts"
 import { multiRules } from "./rules/multi.ts"
@@ -16,7 +16,7 @@ const zxidRules = [
 ] as const
 
 /** The stat of a node that exists. */
-export function statExpectations(state: State, tree: Tree, path: string): readonly Expected[] {
+export function statExpectations(state: State, tree: DataTree, path: string): readonly Expected[] {
   const node = tree.nodes[path] as Znode
   const zxids = zxidRules.flatMap(([field, rule]): Expected[] => {
     const { zxid, cause } = state.log[node[field]] ?? {}
@@ -26,7 +26,7 @@ export function statExpectations(state: State, tree: Tree, path: string): readon
     [statRules["version-counts-sets"], { version: node.version }],
     [ephemeralRules["ephemerals-name-their-owner"], { ephemeralOwner: node.ephemeralOwner ?? 0 }],
     [statRules["cversion-counts-child-changes"], { cversion: cversion(tree, path) }],
-    [statRules["num-children-counts-children"], { numChildren: children(tree, path).length }],
+    [statRules["num-children-counts-children"], { numChildren: listChildren(tree, path).length }],
     [statRules["data-length-counts-bytes"], { dataLength: bytesIn(node.data) }],
     ...zxids,
     [statRules["ctime-is-the-time-of-the-create"], { ctime: timeAt(state, node.czxid) }],

@@ -1,4 +1,4 @@
-import type { Tree } from "../../../model/zookeeper/state.ts"
+import type { DataTree } from "../../../model/zookeeper/state.ts"
 import type { Rule } from "../core/rule.ts"
 import type { WatchKind } from "./operations.ts"
 
@@ -18,7 +18,7 @@ export interface Change {
 
 /** The tree after a write. In place of zxids, its nodes have indexes of moments, because the server chooses the zxids. */
 export interface Moment {
-  readonly tree: Tree
+  readonly tree: DataTree
   readonly changes: readonly Change[]
   readonly cause?: "multi" | "close"
   /** Both are unknown until a response shows them. */
@@ -69,7 +69,7 @@ export interface State {
 /** The index of the newest moment. */
 export const now = ({ log }: State): number => log.length - 1
 
-export const treeOf = ({ log }: State): Tree => (log.at(-1) as Moment).tree
+export const treeOf = ({ log }: State): DataTree => (log.at(-1) as Moment).tree
 
 export const lastZxid = ({ log }: State): number => log.findLast(({ zxid }) => zxid !== undefined)?.zxid ?? 0
 

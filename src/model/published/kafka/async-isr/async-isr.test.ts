@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { applyStep } from "../../../../engine/index.ts"
 import { type AsyncIsrConfig, asyncIsrConfig } from "./config.ts"
 import { asyncIsr } from "./model.ts"
-import { type AsyncIsrState, highWatermark, isrs } from "./state.ts"
+import { type AsyncIsrState, highWatermark, toIsrSet } from "./state.ts"
 
 const config = asyncIsrConfig.parse({})
 
@@ -65,5 +65,5 @@ test("logs and versions are bounded", () => {
 })
 
 test("ISRs are kept as a set", () => {
-  expect(isrs([[1, 3], [1, 2], [1, 3], [1]])).toEqual([[1], [1, 2], [1, 3]])
+  expect(toIsrSet([[1, 3], [1, 2], [1, 3], [1]])).toEqual([[1], [1, 2], [1, 3]])
 })

@@ -1,8 +1,8 @@
 import * as z from "zod"
 import { choice } from "../../../choice.ts"
 
-const bound = (most: number, standard: number, about: string) =>
-  z.number().int().min(1).max(most).default(standard).describe(about)
+const bound = (most: number, defaultValue: number, about: string) =>
+  z.number().int().min(1).max(most).default(defaultValue).describe(about)
 
 /** The bounds of the published specification of asynchronous ISR changes, and one choice that can be set wrong. */
 export const asyncIsrConfig = z.strictObject({

@@ -4,13 +4,13 @@ import type { AsyncIsrConfig } from "./config.ts"
 import { type AsyncIsrState, endOf, highWatermark, theLeader } from "./state.ts"
 
 /** What a trace shows: how many records each replica has, and which ISR the controller and the leader know. */
-export const asyncIsrStory = (config: Pick<AsyncIsrConfig, "pendingIsr">): Story<AsyncIsrState> => ({
-  summary: (state) => summary(state, config),
-  happenings,
+export const createAsyncIsrTimeline = (config: Pick<AsyncIsrConfig, "pendingIsr">): Story<AsyncIsrState> => ({
+  summary: (state) => summarise(state, config),
+  happenings: describeStep,
   legend: "Replica 1 leads; below each replica is the number of its records.",
 })
 
-function summary(state: AsyncIsrState, config: Pick<AsyncIsrConfig, "pendingIsr">): Summary {
+function summarise(state: AsyncIsrState, config: Pick<AsyncIsrConfig, "pendingIsr">): Summary {
   const { controller, leader, offsets } = state
   return {
     ...Object.fromEntries(Object.keys(offsets).map((id) => [`replica ${id}`, String(endOf(state, Number(id)))])),
@@ -22,7 +22,7 @@ function summary(state: AsyncIsrState, config: Pick<AsyncIsrConfig, "pendingIsr"
 }
 
 /** Descriptions of steps that may change nothing which the timeline shows. */
-const quietSteps: ActionDescriptions = {
+const minorActionDescriptions: ActionDescriptions = {
   ControllerShrinkIsr: ["the controller", "removes replica {replica} from the ISR", "minor"],
   ControllerHandleRequest: ["the controller", "receives the request for the ISR {isr}", "minor"],
   LeaderRequestShrinkIsr: ["the leader", "tries to remove replica {replica} from the ISR", "minor"],
@@ -32,7 +32,7 @@ const quietSteps: ActionDescriptions = {
   FollowerReplicate: ["replica {replica}", "fetches", "minor"],
 }
 
-function happenings(before: AsyncIsrState, after: AsyncIsrState, step: Step): readonly Happening[] {
+function describeStep(before: AsyncIsrState, after: AsyncIsrState, step: Step): readonly Happening[] {
   const grown = Object.keys(after.offsets)
     .map(Number)
     .filter((id) => endOf(after, id) > endOf(before, id))
@@ -50,6 +50,6 @@ function happenings(before: AsyncIsrState, after: AsyncIsrState, step: Step): re
     ...(after.leader.version === before.leader.version
       ? []
       : [{ who: "the leader", does: `learns that the ISR is ${after.leader.isr.join(",")}` }]),
-    ...describeAction(quietSteps, step),
+    ...describeAction(minorActionDescriptions, step),
   ]
 }

@@ -3,7 +3,7 @@ import { type Action, action } from "../../../../engine/model.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { excluding, including, replicaSet } from "../replica-sets.ts"
 import type { AsyncIsrConfig } from "./config.ts"
-import { type AsyncIsrState, endOf, highWatermark, isrs, theLeader } from "./state.ts"
+import { type AsyncIsrState, endOf, highWatermark, theLeader, toIsrSet } from "./state.ts"
 
 type OfReplica = { readonly replica: BrokerId }
 
@@ -68,7 +68,7 @@ export function asyncLeaderActions(
 
 /** Requests an ISR from the controller. From now on all its members may be in sync. */
 function request({ leader, requests }: Draft<AsyncIsrState>, isr: readonly BrokerId[]): void {
-  requests[leader.version] = isrs([...(requests[leader.version] ?? []), isr]).map((requested) => [...requested])
+  requests[leader.version] = toIsrSet([...(requests[leader.version] ?? []), isr]).map((requested) => [...requested])
   leader.pendingIsr = replicaSet([...leader.pendingIsr, ...isr])
   leader.pendingVersion = leader.version
 }

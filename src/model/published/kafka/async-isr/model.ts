@@ -3,7 +3,7 @@ import { excluding } from "../replica-sets.ts"
 import { replicaIds } from "../state.ts"
 import type { AsyncIsrConfig } from "./config.ts"
 import { asyncControllerActions } from "./controller.ts"
-import { asyncIsrStory } from "./descriptions.ts"
+import { createAsyncIsrTimeline } from "./descriptions.ts"
 import { asyncLeaderActions } from "./leader.ts"
 import { type AsyncIsrState, asyncIsrComponents, followersAreAlike, initialAsyncIsr, theLeader } from "./state.ts"
 
@@ -18,6 +18,6 @@ export function asyncIsr(config: AsyncIsrConfig): Model<AsyncIsrState> {
     components: asyncIsrComponents,
     actions: [...asyncControllerActions(config, followers), ...asyncLeaderActions(config, followers)],
     symmetry: [followersAreAlike(followers)],
-    story: asyncIsrStory(config),
+    story: createAsyncIsrTimeline(config),
   }
 }

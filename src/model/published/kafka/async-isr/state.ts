@@ -4,7 +4,7 @@ import { maximalIsr } from "../../../broker/replica/leader-input.ts"
 import type { BrokerId } from "../../../broker/state.ts"
 import { excluding } from "../replica-sets.ts"
 import { replicaIds } from "../state.ts"
-import { imagesOf } from "../symmetry.ts"
+import { renameIds } from "../symmetry.ts"
 import type { AsyncIsrConfig } from "./config.ts"
 
 type Isr = readonly BrokerId[]
@@ -79,7 +79,7 @@ export function highWatermark(
 }
 
 /** Several ISRs as a set: each one once, in order. */
-export const isrs = (several: readonly Isr[]): Isr[] =>
+export const toIsrSet = (several: readonly Isr[]): Isr[] =>
   [...new Map(several.map((isr) => [isr.join(), isr])).entries()].sort(byName).map(([, isr]) => isr)
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1)
@@ -89,17 +89,17 @@ export const followersAreAlike = (followers: readonly BrokerId[]): Symmetry<Asyn
   of: "followers",
   members: followers,
   renaming: {
-    controller: { whole: renamed },
-    leader: { whole: renamed },
+    controller: { whole: renameReplicas },
+    leader: { whole: renameReplicas },
     offsets: { entry: (name, image) => String(image(Number(name))) },
-    requests: { value: (requested, image) => isrs(requested.map((isr) => imagesOf(isr, image))) },
-    updates: { value: imagesOf },
+    requests: { value: (requested, image) => toIsrSet(requested.map((isr) => renameIds(isr, image))) },
+    updates: { value: renameIds },
   },
 })
 
 /** Renames the members of the ISRs in a part of the state. */
-const renamed = <T extends { readonly isr: Isr; readonly pendingIsr?: Isr }>(part: T, image: Image): T => ({
+const renameReplicas = <T extends { readonly isr: Isr; readonly pendingIsr?: Isr }>(part: T, image: Image): T => ({
   ...part,
-  ...("isr" in part && { isr: imagesOf(part.isr, image) }),
-  ...(part.pendingIsr && { pendingIsr: imagesOf(part.pendingIsr, image) }),
+  ...("isr" in part && { isr: renameIds(part.isr, image) }),
+  ...(part.pendingIsr && { pendingIsr: renameIds(part.pendingIsr, image) }),
 })

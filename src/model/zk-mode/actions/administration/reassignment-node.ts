@@ -2,7 +2,7 @@ import { type Action, action, type Visible } from "../../../../engine/model.ts"
 import { targetReplicas } from "../../../broker/decisions/reassignment.ts"
 import { indexOf, topicOf } from "../../../broker/names.ts"
 import type { PartitionName } from "../../../broker/state.ts"
-import { type Ensemble, writeThroughLeader } from "../../../zookeeper/index.ts"
+import { type EnsembleSetup, writeThroughLeader } from "../../../zookeeper/index.ts"
 import { assignmentIn } from "../../controller/assignments.ts"
 import type { ReassignmentTargets, StoredTopic } from "../../controller/state.ts"
 import type { ZkKafka } from "../../kafka.ts"
@@ -14,7 +14,7 @@ import { applyMove, listMoves, type ReplicaMove } from "./reassignment.ts"
 type Request = ReplicaMove & { readonly partition: PartitionName }
 
 /** A tool creates /admin/reassign_partitions with a request. If the node exists, it adds the request, as Cruise Control did. */
-export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, Request>("WriteReassignment", {
     kind: "workload",
     spends: "reassignments",
@@ -37,7 +37,11 @@ export const writeReassignment = ({ partitions, brokers }: ZkKafka, ensemble: En
   })
 
 /** The next data of the node. Null if the partition is listed already or has no state, or the new broker is not registered. */
-function withRequest(ensemble: Ensemble, state: Visible<ClusterState>, request: Request): ReassignmentTargets | null {
+function withRequest(
+  ensemble: EnsembleSetup,
+  state: Visible<ClusterState>,
+  request: Request,
+): ReassignmentTargets | null {
   const { partition, to } = request
   const nodes = leaderTree(state, ensemble.replacedRules)?.nodes ?? {}
   const listed = nodes[paths.reassignments]?.data as ReassignmentTargets | undefined

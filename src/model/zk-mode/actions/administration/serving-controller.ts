@@ -3,7 +3,7 @@ import type { Visible } from "../../../../engine/model.ts"
 import { isUp } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { canRequest, type Operation, request } from "../../../zookeeper/index.ts"
+import { canRequest, request, type ZkOperation } from "../../../zookeeper/index.ts"
 import type { ZkController } from "../../controller/state.ts"
 import type { ClusterState } from "../../state.ts"
 import type { ZooKeeperPurpose } from "../../zookeeper-client/purpose.ts"
@@ -20,7 +20,11 @@ export function idleController(state: Visible<ClusterState>, broker: BrokerId): 
 }
 
 /** Writes an administrator's change to ZooKeeper. Nobody waits for the response. */
-export function writeToZooKeeper(draft: Draft<ClusterState>, broker: BrokerId, operations: readonly Operation[]): void {
+export function writeToZooKeeper(
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+  operations: readonly ZkOperation[],
+): void {
   const purpose: ZooKeeperPurpose = { kind: "administration" }
   request(draft, brokerProcess(broker), operations, purpose)
 }

@@ -8,12 +8,12 @@ import type { BrokerId, TopicName } from "../../../broker/state.ts"
 import { partitionsAtMost } from "../../../broker/topics-config.ts"
 import {
   canRequest,
-  children,
-  type Ensemble,
-  type Result,
+  type DataTree,
+  type EnsembleSetup,
+  listChildren,
   request,
-  type Tree,
   writeThroughLeader,
+  type ZkResult,
 } from "../../../zookeeper/index.ts"
 import { assignmentIn } from "../../controller/assignments.ts"
 import { liveBrokers } from "../../controller/context.ts"
@@ -28,7 +28,7 @@ import { servingController, writeToZooKeeper } from "./serving-controller.ts"
 /**
  * Adds partitions to a topic: through the controller (KIP-195), or with the old tool that wrote to ZooKeeper itself.
  */
-export const expandTopic = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+export const expandTopic = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   kafka.behaviour.topicExpansion === "asked" ? expandByController(kafka) : expandByTool(kafka, ensemble)
 
 const expandByController = (kafka: ZkKafka): Action<ClusterState> =>
@@ -69,7 +69,7 @@ export function expandStoredTopic(
   draft: Draft<ClusterState>,
   broker: BrokerId,
   topic: TopicName,
-  [found]: readonly Result[],
+  [found]: readonly ZkResult[],
 ): void {
   const controller = draft.controllers[broker]
   if (!controller || !found?.ok || !canRequest(draft, brokerProcess(broker))) return
@@ -101,7 +101,7 @@ export function storeExpansion(
   writeToZooKeeper(draft, broker, [{ op: "setData", path: paths.topic(topic), data: { ...data }, version: -1 }])
 }
 
-const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+const expandByTool = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, { topic: TopicName }>("ExpandTopic", {
     kind: "workload",
     spends: "topicsExpanded",
@@ -123,8 +123,8 @@ const expandByTool = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> 
     },
   })
 
-const registeredBrokers = (tree: Tree): BrokerId[] =>
-  children(tree, paths.brokerIds)
+const registeredBrokers = (tree: DataTree): BrokerId[] =>
+  listChildren(tree, paths.brokerIds)
     .map(Number)
     .sort((a, b) => a - b)
 

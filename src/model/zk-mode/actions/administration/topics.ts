@@ -2,7 +2,7 @@ import type { Draft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { topicConfig } from "../../../broker/config.ts"
 import type { BrokerId, TopicName } from "../../../broker/state.ts"
-import type { Ensemble } from "../../../zookeeper/index.ts"
+import type { EnsembleSetup } from "../../../zookeeper/index.ts"
 import type { ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
@@ -12,7 +12,7 @@ import { expandTopic } from "./topic-expansion.ts"
 import { alterSettings } from "./topic-settings.ts"
 
 /** An administrator creates, deletes, expands and configures topics. */
-export function topicActions(kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState>[] {
+export function topicActions(kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState>[] {
   const { brokers, userTopics: topics } = kafka
 
   const deleteTopic = action<ClusterState, { broker: BrokerId; topic: TopicName }>("DeleteTopic", {

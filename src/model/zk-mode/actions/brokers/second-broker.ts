@@ -4,14 +4,20 @@ import { isServing } from "../../../broker/liveness.ts"
 import { brokerProcess } from "../../../broker/names.ts"
 import { replaceProcess } from "../../../broker/replaced-process.ts"
 import type { BrokerId } from "../../../broker/state.ts"
-import { connect, type Ensemble, leaderServer, newestTreeOf, writeThroughLeader } from "../../../zookeeper/index.ts"
+import {
+  connect,
+  type EnsembleSetup,
+  leaderServer,
+  newestTreeOf,
+  writeThroughLeader,
+} from "../../../zookeeper/index.ts"
 import type { ZkBehaviour, ZkKafka } from "../../kafka.ts"
 import { paths } from "../../paths.ts"
 import type { ClusterState } from "../../state.ts"
 import { processesWithZooKeeper } from "./lifecycle.ts"
 
 /** A second process starts with the id of a broker. It gets the id if the session of the first process has expired. */
-export const startSecondBroker = (kafka: ZkKafka, ensemble: Ensemble): Action<ClusterState> =>
+export const startSecondBroker = (kafka: ZkKafka, ensemble: EnsembleSetup): Action<ClusterState> =>
   action<ClusterState, { broker: BrokerId }>("StartSecondBroker", {
     kind: "fault",
     spends: "secondBrokers",
@@ -33,7 +39,12 @@ const isRegistered = (state: Visible<ClusterState>, leader: number, broker: Brok
   newestTreeOf(state, leader).nodes[paths.brokerId(broker)] !== undefined
 
 /** The id is in use. If the second process is rejected, it stops. If it takes over the id, it responds to nobody. */
-function registerTwice({ behaviour }: ZkKafka, ensemble: Ensemble, draft: Draft<ClusterState>, broker: BrokerId): void {
+function registerTwice(
+  { behaviour }: ZkKafka,
+  ensemble: EnsembleSetup,
+  draft: Draft<ClusterState>,
+  broker: BrokerId,
+): void {
   const path = paths.brokerId(broker)
   const create = { op: "create", path, data: { broker } } as const
   const isRefused = writeThroughLeader(draft, ensemble, null, create)?.ok === false

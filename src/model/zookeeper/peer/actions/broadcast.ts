@@ -2,7 +2,7 @@ import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
 import { invariant } from "../../../../support/errors.ts"
 import { sharedPath } from "../../data/paths.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { acknowledge, applyNext, logNext } from "../broadcast.ts"
 import { acknowledgeNewLeader } from "../leader-synchronisation.ts"
@@ -11,12 +11,12 @@ import { commitWhileSynchronising, informWhileSynchronising } from "../learner-s
 import { canPropose, newestTree } from "../next-proposal.ts"
 import { isLeading, peerOf } from "../peers.ts"
 import { proposeOperation } from "../prepare-operation.ts"
-import { type NodeChange, operationFor } from "./node-changes.ts"
+import { createOperation, type NodeChange } from "./node-changes.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
 
 /** Proposing, logging, committing and applying transactions. */
-export const broadcastActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const broadcastActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { leader: number }>("ProposeWrite", {
     kind: "workload",
     spends: "transactions",
@@ -35,10 +35,10 @@ export const broadcastActions = (ensemble: Ensemble): readonly Action<ZooKeeperS
     ),
     guard: (state, { leader, change }) => {
       if (!isLeading(state, leader) || !canPropose(state, ensemble, leader)) return false
-      return operationFor(change, newestTree(state, leader)) !== null
+      return createOperation(change, newestTree(state, leader)) !== null
     },
     effect: (draft, { leader, change }) => {
-      const operation = operationFor(change, newestTree(draft, leader))
+      const operation = createOperation(change, newestTree(draft, leader))
       invariant(operation, "there is a node to change")
       proposeOperation(draft, ensemble, leader, operation)
     },

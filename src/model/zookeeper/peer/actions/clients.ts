@@ -1,18 +1,18 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { receive } from "../../../network/channels.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import type { ZkMessage } from "../../messages.ts"
 import { isReadOnly, nextMessage } from "../../serving/client-messages.ts"
 import { serverProcess, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { sendToLearner } from "../connections.ts"
-import { answerSync, prepareRequest, revalidate } from "../leader-requests.ts"
+import { prepareRequest, respondToSync, revalidate } from "../leader-requests.ts"
 import { canPropose } from "../next-proposal.ts"
 import { peerIds } from "../peers.ts"
 import { handleRevalidationResponse, handleSyncResponse, serveMessage } from "../serve-clients.ts"
 import { leaderHandles, learnerHandles } from "./packets.ts"
 
 /** Serving clients, with the help of the leader. */
-export const clientActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const clientActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number; client: string }>("ServeRequest", {
     kind: "protocol",
     cites: [
@@ -65,7 +65,7 @@ export const clientActions = (ensemble: Ensemble): readonly Action<ZooKeeperStat
     kinds: ["SYNC"],
     cites: ["zookeeper.sync"],
     phases: ["upToDate"],
-    effect: (draft, { leader, learner }, { client }) => answerSync(draft, leader, learner, client),
+    effect: (draft, { leader, learner }, { client }) => respondToSync(draft, leader, learner, client),
   }),
   leaderHandles(ensemble, "HandleRevalidation", {
     kinds: ["REVALIDATE"],
@@ -94,7 +94,7 @@ export const clientActions = (ensemble: Ensemble): readonly Action<ZooKeeperStat
  * A server serves nothing while it is applying a transaction. A leader without zxids, which is about to step down, only
  * serves reads.
  */
-function canServe(state: ZooKeeperView, ensemble: Ensemble, id: number, message: ZkMessage): boolean {
+function canServe(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, message: ZkMessage): boolean {
   if ((state.peers[id]?.partsApplied ?? 0) > 0) return false
   if (state.peers[id]?.state !== "leading" || canPropose(state, ensemble, id)) return true
   return isReadOnly(message)

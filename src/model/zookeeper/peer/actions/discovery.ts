@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperState } from "../../state.ts"
 import { connectToLeader, handleAckEpoch, handleFollowerInfo, handleLeaderInfo } from "../discovery.ts"
 import { isLeading } from "../peers.ts"
@@ -8,7 +8,7 @@ import { leaderHandles, learnerHandles } from "./packets.ts"
 import { eachPeer } from "./participants.ts"
 
 /** A leader and its learners agree on an epoch. */
-export const discoveryActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const discoveryActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number }>("ConnectToLeader", {
     kind: "protocol",
     cites: ["zookeeper.discovery"],

@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { fromDraft } from "../../data/tree.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { serverOf } from "../../servers.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { applyNext } from "../broadcast.ts"
@@ -12,13 +12,13 @@ import { nextFromLeader } from "./packets.ts"
 import { eachPeer } from "./participants.ts"
 
 /** What goes wrong when a server writes to its disk. */
-export function diskErrorActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
+export function diskErrorActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const missesSessions = ensemble.clients.length > 0 && ensemble.behaviour.sessionProgress === "zxidFirst"
   return [failsToLog(ensemble), failsToTruncate(ensemble), ...(missesSessions ? [snapshotsOldSessions(ensemble)] : [])]
 }
 
 /** A server fails to write to its log. */
-const failsToLog = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const failsToLog = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("FailToLog", {
     kind: "fault",
     spends: "diskErrors",
@@ -29,7 +29,7 @@ const failsToLog = (ensemble: Ensemble): Action<ZooKeeperState> =>
   })
 
 /** A learner receives TRUNC and cannot do it. */
-const failsToTruncate = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const failsToTruncate = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("FailToTruncate", {
     kind: "fault",
     spends: "truncationErrors",
@@ -40,7 +40,7 @@ const failsToTruncate = (ensemble: Ensemble): Action<ZooKeeperState> =>
   })
 
 /** A learner's snapshot claims the transaction that starts or ends a session, and has the sessions from before it. */
-const snapshotsOldSessions = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const snapshotsOldSessions = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("BeginSnapshotBeforeSessions", {
     kind: "workload",
     spends: "snapshots",

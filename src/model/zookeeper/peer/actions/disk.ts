@@ -5,11 +5,11 @@ import type { ZooKeeperBehaviour } from "../../behaviour/index.ts"
 import { parentPath } from "../../data/paths.ts"
 import { emptyTree, fromDraft } from "../../data/tree.ts"
 import { counterOf } from "../../data/zxid.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { lastLogged, serverOf } from "../../servers.ts"
 import {
-  type Server,
   serverProcess,
+  type ZkServer,
   type ZooKeeperDraft,
   type ZooKeeperState,
   type ZooKeeperView,
@@ -29,7 +29,7 @@ const pauses = { atTheBeginning: [], afterTheParents: ["/", parentPath] } as con
 type Pause = keyof typeof pauses
 
 /** Snapshots that are written or lost, and epochs that cannot be written. */
-export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const diskActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number; pause: Pause }>("BeginSnapshot", {
     kind: "workload",
     spends: "snapshots",
@@ -86,7 +86,7 @@ export const diskActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>
 ]
 
 /** With `missingSnapshot: ignoresLog` a server starts as if its log were empty. The log stays on its disk. */
-function startWithoutReplay(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+function startWithoutReplay(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const server = serverOf(draft, id)
   const log = fromDraft(server.log)
   server.log = []
@@ -95,7 +95,7 @@ function startWithoutReplay(draft: ZooKeeperDraft, ensemble: Ensemble, id: numbe
 }
 
 /** The power fails before the snapshot that a learner got from its leader is on disk. */
-const losesLeadersSnapshot = (ensemble: Ensemble): Action<ZooKeeperState> =>
+const losesLeadersSnapshot = (ensemble: EnsembleSetup): Action<ZooKeeperState> =>
   action<ZooKeeperState, { server: number }>("RestartServerWithoutLeadersSnapshot", {
     kind: "fault",
     spends: "serverSnapshotLosses",
@@ -123,7 +123,7 @@ export const canBeginSnapshot = (state: ZooKeeperView, server: number): boolean 
   state.peers[server].skipsSnapshots === undefined
 
 /** Whether the log contains everything that the server has applied. */
-const hasLogged = (server: Server): boolean =>
+const hasLogged = (server: ZkServer): boolean =>
   server.lastProcessed <= lastLogged(server) || counterOf(server.lastProcessed) === 0
 
 /** The later epoch that a learner is about to accept and write to disk, or null. */

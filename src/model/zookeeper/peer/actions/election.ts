@@ -4,10 +4,10 @@ import { invariant } from "../../../../support/errors.ts"
 import { receive } from "../../../network/channels.ts"
 import { linkName } from "../../../network/state.ts"
 import { fromDraft } from "../../data/tree.ts"
-import { type Ensemble, serverIds } from "../../ensemble.ts"
+import { type EnsembleSetup, serverIds } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { beginLeading } from "../discovery.ts"
-import { electionAfter, isBetter, mayDecide, notificationOf, replyTo } from "../election.ts"
+import { isBetter, mayDecide, notificationOf, processNotification, replyTo } from "../election.ts"
 import type { Notification } from "../messages.ts"
 import { electorAt, endElection, handleNotification, sendNotification } from "../notifications.ts"
 import { isVoter, peerIds, peerOf } from "../peers.ts"
@@ -21,7 +21,7 @@ interface Route {
 }
 
 /** Servers elect a leader by sending each other their votes (`FastLeaderElection`). */
-export const electionActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const electionActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, Route>("HandleNotification", {
     kind: "protocol",
     cites: [
@@ -84,45 +84,45 @@ export const electionActions = (ensemble: Ensemble): readonly Action<ZooKeeperSt
     kind: "protocol",
     cites: ["zookeeper.election-resend"],
     choices: routes(ensemble).filter(({ to }) => isVoter(ensemble, to)),
-    guard: (state, route) => isOfUse(state, ensemble, route),
+    guard: (state, route) => isResendUseful(state, ensemble, route),
     effect: (draft, { from, to }) =>
       sendNotification(draft, ensemble, from, to, notificationOf(fromDraft(peerOf(draft, from).election))),
   }),
 ]
 
 /** Whether no voter can end its election or learn anything from another one, so that only a timeout changes the votes. */
-export function isElectionStalled(state: ZooKeeperView, ensemble: Ensemble): boolean {
+export function isElectionStalled(state: ZooKeeperView, ensemble: EnsembleSetup): boolean {
   const voters = serverIds(ensemble.servers)
   if (voters.some((id) => isDecided(state, id) || hasUncountedQuorum(state, ensemble, id))) return false
   const hasNews = (from: number, to: number): boolean =>
-    arriving(state, ensemble, from, to) !== undefined || isOfUse(state, ensemble, { from, to })
+    arriving(state, ensemble, from, to) !== undefined || isResendUseful(state, ensemble, { from, to })
   return !voters.some((from) => voters.some((to) => from !== to && hasNews(from, to)))
 }
 
 /** Whether a looking voter has a quorum for its vote, but has not noticed. */
-function hasUncountedQuorum(state: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+function hasUncountedQuorum(state: ZooKeeperView, ensemble: EnsembleSetup, id: number): boolean {
   const election = electionOf(state, id)
   if (election === undefined || election.isDecided || !isVoter(ensemble, id)) return false
   return mayDecide(electorAt(state, ensemble, id), election)
 }
 
 /** Every pair of servers between which a notification can travel. */
-const routes = (ensemble: Ensemble): readonly Route[] =>
+const routes = (ensemble: EnsembleSetup): readonly Route[] =>
   peerIds(ensemble).flatMap((from) =>
     peerIds(ensemble)
       .filter((to) => to !== from)
       .map((to) => ({ from, to })),
   )
 
-const isInReach = (state: ZooKeeperView, ensemble: Ensemble, from: number, to: number): boolean =>
+const isInReach = (state: ZooKeeperView, ensemble: EnsembleSetup, from: number, to: number): boolean =>
   state.servers[to]?.up === true && carriesVotes(state, ensemble, from, to)
 
-const onItsWay = ({ electionChannels }: ZooKeeperView, from: number, to: number): Notification | undefined =>
+const peekNotification = ({ electionChannels }: ZooKeeperView, from: number, to: number): Notification | undefined =>
   electionChannels[linkName(serverProcess(from), serverProcess(to))]?.[0]
 
 /** The next notification from one server to another, if the receiver is up and connected. */
-function arriving(state: ZooKeeperView, ensemble: Ensemble, from: number, to: number): Notification | undefined {
-  const notification = onItsWay(state, from, to)
+function arriving(state: ZooKeeperView, ensemble: EnsembleSetup, from: number, to: number): Notification | undefined {
+  const notification = peekNotification(state, from, to)
   return notification !== undefined && isInReach(state, ensemble, from, to) ? notification : undefined
 }
 
@@ -138,24 +138,24 @@ const isDecided = (state: ZooKeeperView, id: number): boolean => electionOf(stat
  * Whether a better vote is on its way to a server, or a looking server in reach has one. The server waits for it: the
  * wait is long enough as long as nothing is slow. Ending the election earlier costs one of the `timeouts`.
  */
-function awaitsBetter(state: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+function awaitsBetter(state: ZooKeeperView, ensemble: EnsembleSetup, id: number): boolean {
   const elector = electorAt(state, ensemble, id)
   const vote = electionOf(state, id)?.vote ?? null
   return serverIds(ensemble.servers).some((other) => {
     if (other === id || !state.servers[other]?.up || !carriesVotes(state, ensemble, other, id)) return false
-    const votes = [electionOf(state, other)?.vote, onItsWay(state, other, id)?.vote]
+    const votes = [electionOf(state, other)?.vote, peekNotification(state, other, id)?.vote]
     return votes.some((one) => one != null && isBetter(elector, one, vote))
   })
 }
 
-function conclude(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+function conclude(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   const { vote, round } = fromDraft(peerOf(draft, id).election)
   invariant(vote, "an election that ends has a vote")
   endElection(draft, ensemble, id, { vote, round })
   leadIfElected(draft, ensemble, id)
 }
 
-function leadIfElected(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): void {
+function leadIfElected(draft: ZooKeeperDraft, ensemble: EnsembleSetup, id: number): void {
   if (peerOf(draft, id).state === "leading") beginLeading(draft, ensemble, id)
 }
 
@@ -164,10 +164,10 @@ function leadIfElected(draft: ZooKeeperDraft, ensemble: Ensemble, id: number): v
  * if the receiver has not counted the vote, or would reply with something new. All other repetitions change nothing and
  * are left out, so that a waiting ensemble is at rest.
  */
-function isOfUse(state: ZooKeeperView, ensemble: Ensemble, { from, to }: Route): boolean {
+function isResendUseful(state: ZooKeeperView, ensemble: EnsembleSetup, { from, to }: Route): boolean {
   const election = electionOf(state, from)
   if (election === undefined || !isInReach(state, ensemble, from, to)) return false
-  if (onItsWay(state, from, to) !== undefined || onItsWay(state, to, from) !== undefined) return false
+  if (peekNotification(state, from, to) !== undefined || peekNotification(state, to, from) !== undefined) return false
   const proposal = notificationOf(election)
   const receiver: Peer | undefined = state.peers[to]
   if (receiver === undefined) return false
@@ -179,12 +179,12 @@ function isOfUse(state: ZooKeeperView, ensemble: Ensemble, { from, to }: Route):
 /** Whether a notification changes anything for a looking server. */
 function isNew(
   state: ZooKeeperView,
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   id: number,
   election: Election,
   from: number,
   notification: Notification,
 ): boolean {
-  const outcome = electionAfter(electorAt(state, ensemble, id), election, from, notification)
+  const outcome = processNotification(electorAt(state, ensemble, id), election, from, notification)
   return outcome.found !== null || !sameData(outcome.election, election)
 }

@@ -1,6 +1,6 @@
 import type { Action } from "../../../../engine/model.ts"
 import { crashActions } from "../../crashes.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { sessionActions } from "../../serving/session-expiry.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { usesNotifications } from "../notifications.ts"
@@ -14,7 +14,7 @@ import { oracleActions } from "./oracle.ts"
 import { synchronisationActions } from "./synchronisation.ts"
 
 /** The actions of an ensemble with `grain: zab` or `grain: server`. */
-export const peerActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const peerActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   ...(usesNotifications(ensemble) ? electionActions(ensemble) : oracleActions(ensemble)),
   ...(ensemble.behaviour.election === "oracleWithEpoch" ? [] : discoveryActions(ensemble)),
   ...synchronisationActions(ensemble),

@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
-import { type Ensemble, seatedIn } from "../../ensemble.ts"
+import { type EnsembleSetup, getVoters } from "../../ensemble.ts"
 import { keepsQuorum, quorumSize, replacesZabQuorum } from "../../quorums.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { hang, returnToLooking } from "../lifecycle.ts"
@@ -12,7 +12,7 @@ import { isElectionStalled } from "./election.ts"
 import { eachLeader, eachPeer } from "./participants.ts"
 
 /** Servers notice that they have lost their leader or their quorum, or give up too early. */
-export const leavingActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const leavingActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, { server: number }>("LearnerLeaves", {
     kind: "protocol",
     cites: [
@@ -54,7 +54,7 @@ export const leavingActions = (ensemble: Ensemble): readonly Action<ZooKeeperSta
 ]
 
 /** A leader stops leading and looks for another one. */
-function stepDown(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): void {
+function stepDown(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): void {
   if (deadlocksInShutdown(draft, ensemble, leader)) hang(draft, leader, "deadlocked")
   else returnToLooking(draft, ensemble, leader)
 }
@@ -63,7 +63,7 @@ function stepDown(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): vo
  * Whether a learner has lost its leader: the connection is lost or cut, or the leader no longer leads. It keeps waiting
  * for a server that is about to lead in the same round, and stays with a hung leader that still pings it.
  */
-function hasLostLeader({ peers, servers, links }: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+function hasLostLeader({ peers, servers, links }: ZooKeeperView, ensemble: EnsembleSetup, id: number): boolean {
   const peer = peers[id]
   const leader = peer?.leader ?? null
   if (peer === undefined || leader === null) return false
@@ -79,22 +79,22 @@ function hasLostLeader({ peers, servers, links }: ZooKeeperView, ensemble: Ensem
 }
 
 /** Whether a learner's leader is still looking, in an election that cannot end. The learner's attempts to connect run out. */
-function waitsInVain(state: ZooKeeperView, ensemble: Ensemble, id: number): boolean {
+function waitsInVain(state: ZooKeeperView, ensemble: EnsembleSetup, id: number): boolean {
   if (!usesNotifications(ensemble)) return false
   const leader = state.peers[id]?.leader ?? null
   return leader !== null && state.peers[leader]?.state === "looking" && isElectionStalled(state, ensemble)
 }
 
 /** Whether a looking server is about to find this leader, in the round in which the other server found it. */
-const isComingTo = ({ vote, round }: Election, ensemble: Ensemble, leader: number, found: Election): boolean =>
+const isComingTo = ({ vote, round }: Election, ensemble: EnsembleSetup, leader: number, found: Election): boolean =>
   vote?.leader === leader && (!usesNotifications(ensemble) || round === found.round)
 
 /** Whether a leader has a quorum behind it. */
-function isSupported(state: ZooKeeperView, ensemble: Ensemble, leader: number): boolean {
+function isSupported(state: ZooKeeperView, ensemble: EnsembleSetup, leader: number): boolean {
   const isSupporter = (id: number) => id === leader || supports(state, ensemble, id, leader)
   if (state.peers[leader]?.phase !== "broadcast") return isQuorum(ensemble, "electionQuorum", leader, isSupporter)
   const isByRule = replacesZabQuorum(ensemble.replacedRules) && ensemble.behaviour.observers === 0
-  if (isByRule || !countsObservers(ensemble)) return keepsQuorum(ensemble, seatedIn(ensemble), leader, isSupporter)
+  if (isByRule || !countsObservers(ensemble)) return keepsQuorum(ensemble, getVoters(ensemble), leader, isSupporter)
   return peerIds(ensemble).filter(isSupporter).length >= quorumSize(ensemble.behaviour.electionQuorum, ensemble.servers)
 }
 
@@ -103,7 +103,7 @@ function isSupported(state: ZooKeeperView, ensemble: Ensemble, leader: number): 
  * accepted the epoch earlier does not count towards its quorum, and neither does one whose first acknowledgement was
  * not for NEWLEADER. Without enough others the leader waits in vain until `initLimit`.
  */
-function supports(state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean {
+function supports(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, leader: number): boolean {
   if (!follows(state, id, leader)) return usesNotifications(ensemble) && votesFor(state, ensemble, id, leader)
   const peer = state.peers[leader]
   const handler = peer?.learners[id]
@@ -121,7 +121,7 @@ function follows({ peers, servers, links }: ZooKeeperView, id: number, leader: n
 }
 
 /** Whether a looking server votes for this leader in the leader's own round, so that it will follow. */
-function votesFor(state: ZooKeeperView, ensemble: Ensemble, id: number, leader: number): boolean {
+function votesFor(state: ZooKeeperView, ensemble: EnsembleSetup, id: number, leader: number): boolean {
   const { peers, servers, links } = state
   const peer = peers[id]
   const found = peers[leader]?.election
@@ -133,11 +133,11 @@ function votesFor(state: ZooKeeperView, ensemble: Ensemble, id: number, leader: 
 }
 
 /** A leader without a quorum held a lock that its log thread needed to finish its work (ZOOKEEPER-2380). */
-function deadlocksInShutdown(draft: ZooKeeperDraft, ensemble: Ensemble, leader: number): boolean {
+function deadlocksInShutdown(draft: ZooKeeperDraft, ensemble: EnsembleSetup, leader: number): boolean {
   const { phase, logQueue } = peerOf(draft, leader)
   const isLogging = phase === "broadcast" && logQueue.length > 0
   return isLogging && ensemble.behaviour.leaderShutdown === "withLock" && !isSupported(draft, ensemble, leader)
 }
 
 /** A serving leader counted its observers towards its quorum. */
-const countsObservers = ({ behaviour }: Ensemble): boolean => behaviour.leaderSupport === "learners"
+const countsObservers = ({ behaviour }: EnsembleSetup): boolean => behaviour.leaderSupport === "learners"

@@ -1,16 +1,16 @@
-import type { Operation, Write } from "../../data/operations.ts"
+import type { ZkOperation, ZkWrite } from "../../data/operations.ts"
 import { lockPath, parentPath } from "../../data/paths.ts"
-import { children } from "../../data/tree.ts"
-import type { Tree } from "../../state.ts"
+import { listChildren } from "../../data/tree.ts"
+import type { DataTree } from "../../state.ts"
 
 /** Changes to the nodes below `/nodes` that clients outside the model request. */
 export type NodeChange = "create" | "createBelow" | "delete" | "multi"
 
-const sequential: Write = { op: "create", path: `${parentPath}/n`, data: null, sequential: true }
-const once: Write = { op: "create", path: `${parentPath}/once`, data: null }
+const sequential: ZkWrite = { op: "create", path: `${parentPath}/n`, data: null, sequential: true }
+const once: ZkWrite = { op: "create", path: `${parentPath}/once`, data: null }
 
 /** The operation for such a change, or null if the tree has no node for it. Nobody touches the lock. */
-export function operationFor(change: NodeChange, tree: Tree): Operation | null {
+export function createOperation(change: NodeChange, tree: DataTree): ZkOperation | null {
   if (change === "create") return sequential
   if (change === "multi") return { op: "multi", operations: [sequential, once] }
   const below = Object.keys(tree.nodes)
@@ -18,6 +18,6 @@ export function operationFor(change: NodeChange, tree: Tree): Operation | null {
     .sort()
   if (change === "createBelow")
     return below[0] === undefined ? null : { op: "create", path: `${below[0]}/below`, data: null }
-  const last = below.findLast((path) => children(tree, path).length === 0)
+  const last = below.findLast((path) => listChildren(tree, path).length === 0)
   return last === undefined ? null : { op: "delete", path: last, version: -1 }
 }

@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { connected } from "../../../network/channels.ts"
-import { type ElectionResult, type Ensemble, elections } from "../../ensemble.ts"
+import { type ElectionResult, type EnsembleSetup, listElections } from "../../ensemble.ts"
 import { mayLead } from "../../quorums.ts"
 import { hasVote } from "../../servers.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
@@ -13,7 +13,7 @@ import { type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
  * An election in one step, by an oracle that knows which servers are in reach. Published specifications of
  * synchronisation do the same. Notifications that come too late are left out.
  */
-export const oracleActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const oracleActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, ElectionResult>("ElectZooKeeperLeader", {
     kind: "protocol",
     cites: [
@@ -26,7 +26,7 @@ export const oracleActions = (ensemble: Ensemble): readonly Action<ZooKeeperStat
       "quorum.hierarchical",
       "zookeeper.empty-database",
     ],
-    choices: elections(ensemble),
+    choices: listElections(ensemble),
     guard: (state, { leader, voters }) =>
       isElected(state, ensemble, leader, voters) &&
       isQuorum(ensemble, "electionQuorum", leader, (id) => voters.includes(id)),
@@ -68,7 +68,7 @@ function join(draft: ZooKeeperDraft, id: number, leader: number): void {
  */
 function isElected(
   state: ZooKeeperView,
-  { servers, behaviour, replacedRules }: Ensemble,
+  { servers, behaviour, replacedRules }: EnsembleSetup,
   leader: number,
   voters: readonly number[],
 ): boolean {

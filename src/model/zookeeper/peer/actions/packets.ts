@@ -1,6 +1,6 @@
 import { type Action, action } from "../../../../engine/model.ts"
 import { peekMessage, receive } from "../../../network/channels.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { serverProcess, type ZooKeeperDraft, type ZooKeeperState, type ZooKeeperView } from "../../state.ts"
 import { isLinked } from "../connections.ts"
 import type { FromLeader, FromLearner, QuorumPacket } from "../messages.ts"
@@ -19,7 +19,7 @@ interface Handling<P extends QuorumPacket, K extends P["kind"], C> {
 
 /** A leader handles the next packet of a learner, if it is of these kinds and the learner is in one of these phases. */
 export const leaderHandles = <K extends FromLearner["kind"]>(
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   name: string,
   {
     kinds,
@@ -47,7 +47,7 @@ export const leaderHandles = <K extends FromLearner["kind"]>(
 
 /** A learner handles the next packet of its leader, if it is of these kinds and the learner is ready for it. */
 export const learnerHandles = <K extends FromLeader["kind"]>(
-  ensemble: Ensemble,
+  ensemble: EnsembleSetup,
   name: string,
   {
     kinds,

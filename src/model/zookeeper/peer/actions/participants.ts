@@ -1,4 +1,4 @@
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { peerIds } from "../peers.ts"
 
 export interface LeaderAndLearner {
@@ -7,7 +7,7 @@ export interface LeaderAndLearner {
 }
 
 /** Every voter, as a possible leader, with every other server. */
-export const leadersAndLearners = (ensemble: Ensemble): readonly LeaderAndLearner[] =>
+export const leadersAndLearners = (ensemble: EnsembleSetup): readonly LeaderAndLearner[] =>
   peerIds(ensemble)
     .filter((leader) => leader <= ensemble.servers)
     .flatMap((leader) =>
@@ -17,9 +17,9 @@ export const leadersAndLearners = (ensemble: Ensemble): readonly LeaderAndLearne
     )
 
 /** Every server, voters and observers. */
-export const eachPeer = (ensemble: Ensemble): readonly { readonly server: number }[] =>
+export const eachPeer = (ensemble: EnsembleSetup): readonly { readonly server: number }[] =>
   peerIds(ensemble).map((server) => ({ server }))
 
 /** Every voter, as a possible leader. */
-export const eachLeader = (ensemble: Ensemble): readonly { readonly leader: number }[] =>
+export const eachLeader = (ensemble: EnsembleSetup): readonly { readonly leader: number }[] =>
   Array.from({ length: ensemble.servers }, (_, index) => ({ leader: index + 1 }))

@@ -4,16 +4,16 @@ import { invariant } from "../../../../support/errors.ts"
 import type { ZooKeeperBehaviour } from "../../behaviour/index.ts"
 import { sharedPath } from "../../data/paths.ts"
 import { applyTxn, fromDraft } from "../../data/tree.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import { serverOf } from "../../servers.ts"
-import type { Txn, ZooKeeperState } from "../../state.ts"
+import type { ZkTxn, ZooKeeperState } from "../../state.ts"
 import { applyNext } from "../broadcast.ts"
 import { returnToLooking } from "../lifecycle.ts"
-import { peerOf, withoutAnswer } from "../peers.ts"
+import { peerOf, withoutRequestResult } from "../peers.ts"
 import { eachPeer } from "./participants.ts"
 
 /** A commit thread stalls just before it sets a node's data, and outlives the role of its server. */
-export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
+export function stalledCommitActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   const choices = ensemble.behaviour.grain === "server" ? eachPeer(ensemble) : []
   const cites = ["zookeeper.looking-commit-thread"]
   return [
@@ -28,10 +28,10 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
       },
       effect: (draft, { server }) => {
         const peer = peerOf(draft, server)
-        const txn: Txn | undefined = fromDraft(peer.commitQueue[0])
+        const txn: ZkTxn | undefined = fromDraft(peer.commitQueue[0])
         invariant(txn, "there is a write to apply")
         if (awaitsCommitThread(ensemble.behaviour)) applyNext(draft, ensemble.behaviour, server)
-        else peer.stalledCommit = castDraft(withoutAnswer(txn))
+        else peer.stalledCommit = castDraft(withoutRequestResult(txn))
         returnToLooking(draft, ensemble, server)
       },
     }),
@@ -43,7 +43,7 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
       effect: (draft, { server: id }) => {
         const server = serverOf(draft, id)
         const peer = peerOf(draft, id)
-        const txn: Txn | undefined = fromDraft(peer.stalledCommit)
+        const txn: ZkTxn | undefined = fromDraft(peer.stalledCommit)
         invariant(txn, "a write has stalled")
         server.tree = castDraft(applyTxn(fromDraft(server.tree), txn))
         server.lastProcessed = Math.max(server.lastProcessed, txn.zxid)
@@ -54,7 +54,7 @@ export function stalledCommitActions(ensemble: Ensemble): readonly Action<ZooKee
 }
 
 /** The shared node is never deleted and has no children, so a transaction that changes only this node sets its data. */
-const setsData = (txn: Txn | undefined): boolean => Object.keys(txn?.changes ?? {}).join() === sharedPath
+const setsData = (txn: ZkTxn | undefined): boolean => Object.keys(txn?.changes ?? {}).join() === sharedPath
 
 /** A fix that no release has: a learner waits for its stalled commit thread. */
 const awaitsCommitThread = ({ lookingCommitThread }: ZooKeeperBehaviour): boolean => lookingCommitThread === "awaited"

@@ -1,6 +1,6 @@
 import { castDraft } from "immer"
 import { type Action, action } from "../../../../engine/model.ts"
-import type { Ensemble } from "../../ensemble.ts"
+import type { EnsembleSetup } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { isLinked } from "../connections.ts"
 import { sendSnapshot, synchroniseLearner } from "../leader-synchronisation.ts"
@@ -11,7 +11,7 @@ import { learnerHandles } from "./packets.ts"
 import { eachPeer, type LeaderAndLearner, leadersAndLearners } from "./participants.ts"
 
 /** A learner takes over its leader's history. */
-export const synchronisationActions = (ensemble: Ensemble): readonly Action<ZooKeeperState>[] => [
+export const synchronisationActions = (ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] => [
   action<ZooKeeperState, LeaderAndLearner>("SynchroniseLearner", {
     kind: "protocol",
     cites: [

@@ -1,5 +1,5 @@
 import { type Action, action } from "../../../../engine/model.ts"
-import { type Ensemble, serverIds } from "../../ensemble.ts"
+import { type EnsembleSetup, serverIds } from "../../ensemble.ts"
 import type { ZooKeeperState } from "../../state.ts"
 import { usesNotifications } from "../notifications.ts"
 import { voteConnection } from "../vote-connections.ts"
@@ -9,18 +9,18 @@ interface Pair {
   readonly other: number
 }
 
-const pairsOf = ({ servers }: Ensemble): readonly Pair[] =>
+const pairsOf = ({ servers }: EnsembleSetup): readonly Pair[] =>
   serverIds(servers).flatMap((a) => serverIds(a - 1).map((b) => ({ server: b, other: a })))
 
 /** The connections for votes that can die unnoticed, as links that work. */
-export const voteConnections = (ensemble: Ensemble): Readonly<Record<string, boolean>> =>
+export const voteConnections = (ensemble: EnsembleSetup): Readonly<Record<string, boolean>> =>
   Object.fromEntries(pairsOf(ensemble).map(({ server, other }) => [voteConnection(server, other), true]))
 
 /**
  * A connection for votes dies without either server noticing, as when a firewall forgets it. TCP reports the loss after many
  * minutes. With keepalive it does so soon, and the servers connect again.
  */
-export function voteConnectionActions(ensemble: Ensemble): readonly Action<ZooKeeperState>[] {
+export function voteConnectionActions(ensemble: EnsembleSetup): readonly Action<ZooKeeperState>[] {
   if (!usesNotifications(ensemble)) return []
   const choices = pairsOf(ensemble)
   return [

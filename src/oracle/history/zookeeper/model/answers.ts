@@ -1,5 +1,5 @@
 import { sameData } from "../../../../engine/data.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type Changed, changedBefore, changedBy, deletionsAfter } from "./changes.ts"
 import { type Facts, meets, type Need, withDates } from "./facts.ts"
 import { momentsOf, withMoment } from "./moments.ts"
@@ -188,7 +188,7 @@ export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answ
  * The state after a client has read a node. An ephemeral node that is older than the history goes with a session that nobody
  * has seen. That looks like a deletion without a response.
  */
-function withOldOwner(state: VisibleZooKeeper, { id }: Request, path: Path): VisibleZooKeeper {
+function withOldOwner(state: VisibleZooKeeper, { id }: Request, path: ZnodePath): VisibleZooKeeper {
   const { versions } = nodeAt(state, path)
   const session = `owner of ${path}`
   const isOld = versions.some(({ facts }) => facts.ephemeral === true && facts.dates?.czxid === undefined)

@@ -1,4 +1,4 @@
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
 import { withNumber } from "./numbered-names.ts"
@@ -50,7 +50,7 @@ export function changedBy(state: VisibleZooKeeper, request: Request, answer: Ans
   if (effect === undefined || needs === undefined || known === undefined) return undefined
   const change = request.id
   const order = withChange(known.order, change, placeOf(known, request, needs, effect))
-  const changed: Record<Path, Node> = {}
+  const changed: Record<ZnodePath, Node> = {}
   for (const need of needs) {
     const { path } = need
     const node = nodeAt(known, path)
@@ -115,11 +115,12 @@ export function deletionsAfter(state: VisibleZooKeeper, request: Request): reado
     .filter((by) => !isAfter(state.order, place, by) && hasHappened(state.order, by, state.order.now.answers))
 }
 
-const pathOfSet = ({ operation }: Request): Path | undefined => (operation.f === "set" ? operation.path : undefined)
+const pathOfSet = ({ operation }: Request): ZnodePath | undefined =>
+  operation.f === "set" ? operation.path : undefined
 
 /** The state with all that is needed of the newest versions of nodes. Undefined if a precondition is not met. */
 function withNeeds(state: VisibleZooKeeper, needs: readonly Need[]): VisibleZooKeeper | undefined {
-  const changed: Record<Path, Node> = {}
+  const changed: Record<ZnodePath, Node> = {}
   for (const need of needs) {
     const node = nodeAt(state, need.path)
     const last = newestOf(node)

@@ -1,5 +1,5 @@
 import { sameData } from "../../../../engine/data.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import type { Shown } from "./operations.ts"
 import { type ChangeId, type Order, withZxid } from "./order.ts"
 
@@ -16,7 +16,7 @@ export interface Facts extends Shown {
 
 /** Something that held at one moment. */
 export interface Need {
-  readonly path: Path
+  readonly path: ZnodePath
   readonly facts: Facts
   /** A version that the node did not have. */
   readonly notVersion?: number
@@ -56,7 +56,7 @@ export function withDates(order: Order | undefined, facts: Facts): Order | undef
 
 /** All preconditions at one moment, one for each path. Undefined where two contradict each other. */
 export function merged(needs: readonly Need[]): readonly Need[] | undefined {
-  const byPath = new Map<Path, Need>()
+  const byPath = new Map<ZnodePath, Need>()
   for (const need of needs) {
     const other = byPath.get(need.path)
     if (other !== undefined && meets(other.facts, need) === "no") return undefined

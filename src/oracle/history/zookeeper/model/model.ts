@@ -1,5 +1,5 @@
 import type { Components, Model } from "../../../../engine/index.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { functionAction } from "../../follow/function-action.ts"
 import { answered } from "./answers.ts"
 import { changedBefore, changedBy } from "./changes.ts"
@@ -64,7 +64,9 @@ export function visibleZooKeeper(config: VisibleZooKeeperConfig): Model<VisibleZ
       actionOf<{ readonly client: string }>("ChangesServer", (state, { client }) => moved(state, client)),
       actionOf<{ readonly client: string }>("Expires", (state, { client }) => expired(state, client)),
       actionOf<Unseen>("TakesEffect", takesEffect),
-      actionOf<{ readonly from: Path; readonly to: Path }>("GetsName", (state, { from, to }) => named(state, from, to)),
+      actionOf<{ readonly from: ZnodePath; readonly to: ZnodePath }>("GetsName", (state, { from, to }) =>
+        named(state, from, to),
+      ),
       actionOf<string>("SessionEnds", sessionEnded),
     ],
   }

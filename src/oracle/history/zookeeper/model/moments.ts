@@ -1,4 +1,4 @@
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
 import { type ChangeId, isAfter, join, type Order, type Place, placeAfter, withLater } from "./order.ts"
@@ -12,7 +12,7 @@ export interface Moment {
   readonly after: readonly ChangeId[]
   /** Changes that came later, because they end one of the facts. */
   readonly later: readonly ChangeId[]
-  readonly learned: readonly { readonly path: Path; readonly index: number; readonly facts: Facts }[]
+  readonly learned: readonly { readonly path: ZnodePath; readonly index: number; readonly facts: Facts }[]
   /** Nodes that were seen, each in some version. Whatever ended that comes later too. */
   readonly seen: readonly { readonly need: Need; readonly index: number }[]
 }
@@ -90,7 +90,7 @@ export function withMoment(
   for (const id of later) order = order && withLater(order, id, at)
   for (const { facts } of learned) order = withDates(order, facts)
   if (order === undefined) return undefined
-  const changed: Record<Path, Node> = {}
+  const changed: Record<ZnodePath, Node> = {}
   for (const { path, index, facts } of learned) {
     const node = changed[path] ?? nodeAt(state, path)
     const version = node.versions[index] ?? newestOf(node)

@@ -1,4 +1,4 @@
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import type { Node } from "./state.ts"
 
 /**
@@ -6,34 +6,34 @@ import type { Node } from "./state.ts"
  * of large records.
  */
 export interface Nodes {
-  readonly paths: readonly Path[]
+  readonly paths: readonly ZnodePath[]
   readonly items: readonly Node[]
 }
 
-export function nodesOf(all: Readonly<Record<Path, Node>>): Nodes {
+export function nodesOf(all: Readonly<Record<ZnodePath, Node>>): Nodes {
   const paths = Object.keys(all).sort()
   return { paths, items: paths.map((path) => all[path] as Node) }
 }
 
 /** The first index in a sorted list whose path does not come before this one. */
-export function firstNotBelow(paths: readonly Path[], path: Path): number {
+export function firstNotBelow(paths: readonly ZnodePath[], path: ZnodePath): number {
   let from = 0
   let to = paths.length
   while (from < to) {
     const middle = (from + to) >> 1
-    if ((paths[middle] as Path) < path) from = middle + 1
+    if ((paths[middle] as ZnodePath) < path) from = middle + 1
     else to = middle
   }
   return from
 }
 
-export function nodeIn(nodes: Nodes, path: Path): Node | undefined {
+export function nodeIn(nodes: Nodes, path: ZnodePath): Node | undefined {
   const index = firstNotBelow(nodes.paths, path)
   return nodes.paths[index] === path ? nodes.items[index] : undefined
 }
 
 /** The nodes with some of them replaced or added. */
-export function withNodes(nodes: Nodes, changed: Readonly<Record<Path, Node>>): Nodes {
+export function withNodes(nodes: Nodes, changed: Readonly<Record<ZnodePath, Node>>): Nodes {
   let { paths, items } = nodes
   for (const path in changed) {
     const node = changed[path] as Node
@@ -46,16 +46,16 @@ export function withNodes(nodes: Nodes, changed: Readonly<Record<Path, Node>>): 
   return items === nodes.items ? nodes : { paths, items }
 }
 
-export function withoutNode(nodes: Nodes, path: Path): Nodes {
+export function withoutNode(nodes: Nodes, path: ZnodePath): Nodes {
   const index = firstNotBelow(nodes.paths, path)
   if (nodes.paths[index] !== path) return nodes
   return { paths: nodes.paths.toSpliced(index, 1), items: nodes.items.toSpliced(index, 1) }
 }
 
 /** The paths that begin like this. */
-export function pathsFrom(nodes: Nodes, start: string): readonly Path[] {
-  const found: Path[] = []
+export function pathsFrom(nodes: Nodes, start: string): readonly ZnodePath[] {
+  const found: ZnodePath[] = []
   for (let index = firstNotBelow(nodes.paths, start); nodes.paths[index]?.startsWith(start) === true; index += 1)
-    found.push(nodes.paths[index] as Path)
+    found.push(nodes.paths[index] as ZnodePath)
   return found
 }

@@ -1,11 +1,11 @@
-import type { WatchEvent } from "../../../../model/zookeeper/messages.ts"
+import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import { join, type Order, placeAfter, withHappened, withLater, withZxid } from "./order.ts"
 import { type Client, clientOf, type VisibleZooKeeper, type Watch, withClient } from "./state.ts"
 import { triggersOf } from "./watches.ts"
 
 /** An event that the store sends to a client. */
 export interface Notice {
-  readonly type: WatchEvent["type"]
+  readonly type: ZkWatchEvent["type"]
   readonly path: string
   /** The zxid of the change, which only newer servers tell. */
   readonly zxid?: number

@@ -1,22 +1,22 @@
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 
 /** An operation that can change the tree. A field that is absent was not recorded, and version -1 matches any version. */
 export type Write =
   | {
       readonly f: "create"
-      readonly path: Path
+      readonly path: ZnodePath
       readonly value?: unknown
       readonly ephemeral?: boolean
       readonly sequential?: boolean
     }
-  | { readonly f: "set"; readonly path: Path; readonly value?: unknown; readonly version?: number }
-  | { readonly f: "delete"; readonly path: Path; readonly version?: number }
-  | { readonly f: "check"; readonly path: Path; readonly version?: number }
+  | { readonly f: "set"; readonly path: ZnodePath; readonly value?: unknown; readonly version?: number }
+  | { readonly f: "delete"; readonly path: ZnodePath; readonly version?: number }
+  | { readonly f: "check"; readonly path: ZnodePath; readonly version?: number }
 
 /** `final` marks a read after everything has healed, which sees all changes that had happened before it. */
 export interface Read {
   readonly f: "get" | "exists" | "children"
-  readonly path: Path
+  readonly path: ZnodePath
   readonly watch?: boolean
   readonly final?: boolean
 }
@@ -52,7 +52,7 @@ export interface Answer {
   readonly zxid?: number
   readonly exists?: boolean
   /** The path of a new node. For a sequential one it includes the number. */
-  readonly path?: Path
+  readonly path?: ZnodePath
   readonly children?: readonly string[]
   readonly node?: Shown
   readonly results?: readonly Pick<Answer, "path" | "node">[]

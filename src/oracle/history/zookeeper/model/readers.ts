@@ -1,5 +1,5 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { isAboutData, type Need } from "./facts.ts"
 import { nodeIn, withNodes } from "./nodes.ts"
 import { writesOf } from "./operations.ts"
@@ -24,12 +24,12 @@ export function withReader(order: Order, node: Node, need: Need, at: Place, inde
 }
 
 /** Whether a change of a node may be under way: a write without a response, or the end of a session. */
-export const mayChange = (state: VisibleZooKeeper, path: Path): boolean =>
+export const mayChange = (state: VisibleZooKeeper, path: ZnodePath): boolean =>
   newestOf(nodeAt(state, path)).facts.session !== undefined ||
   isWrittenBy(state.open, path) ||
   isWrittenBy(state.lost, path)
 
-const isWrittenBy = (all: readonly Request[], path: Path): boolean =>
+const isWrittenBy = (all: readonly Request[], path: ZnodePath): boolean =>
   all.some(({ operation, change }) => change === undefined && writesOf(operation).some((write) => write.path === path))
 
 /** Forgets who has seen a node, as far as every later change comes after that anyway. */
@@ -47,7 +47,7 @@ const isOver = (order: Order, { also }: Place): boolean => also.every((id) => ha
 
 /** The state after a response to a write, without what mattered for that write only. */
 export function withoutReadersFor(state: VisibleZooKeeper, { operation, client: name }: Request): VisibleZooKeeper {
-  const changed: Record<Path, Node> = {}
+  const changed: Record<ZnodePath, Node> = {}
   for (const write of writesOf(operation))
     for (const path of [write.path, parentOf(write.path)]) {
       const node = nodeIn(state.nodes, path)

@@ -1,6 +1,6 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { WatchEvent } from "../../../../model/zookeeper/messages.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import type { Facts } from "./facts.ts"
 import { type Nodes, nodeIn, nodesOf, pathsFrom } from "./nodes.ts"
 import { type Operation, type SessionName, writesOf } from "./operations.ts"
@@ -23,7 +23,7 @@ export interface Version {
   readonly by: ChangeId
   readonly facts: Facts
   /** What the change did to the node. A multi can do several things, and the change of a child does none. */
-  readonly events: readonly WatchEvent["type"][]
+  readonly events: readonly ZkWatchEvent["type"][]
   /** Whatever ended this version came after this place, because somebody has seen its data there. */
   readonly seen?: Place
   /** Whether nothing unseen can have happened between this version and the next. */
@@ -63,7 +63,7 @@ export interface Request {
 
 export interface Watch {
   readonly kind: "data" | "child"
-  readonly path: Path
+  readonly path: ZnodePath
   /** The state in which it was set. */
   readonly at: Place
   /** Whether the node existed then. */
@@ -116,7 +116,7 @@ export interface VisibleZooKeeper {
 export function initialState({
   nodes,
   ...rules
-}: Rules & { readonly nodes?: readonly Path[] | undefined }): VisibleZooKeeper {
+}: Rules & { readonly nodes?: readonly ZnodePath[] | undefined }): VisibleZooKeeper {
   const known = nodes?.map((path) => [path, newNode({ exists: true })] as const) ?? []
   return {
     order: noOrder,
@@ -135,7 +135,7 @@ const newNode = (facts: Facts): Node => ({
   found: start,
 })
 
-export function nodeAt({ nodes, others }: VisibleZooKeeper, path: Path): Node {
+export function nodeAt({ nodes, others }: VisibleZooKeeper, path: ZnodePath): Node {
   const known = nodeIn(nodes, path)
   if (known !== undefined) return known
   const listed = nodeIn(nodes, parentOf(path))?.listed
@@ -167,10 +167,10 @@ export const withClient = (state: VisibleZooKeeper, name: string, client: Client
   clients: { ...state.clients, [name]: client },
 })
 
-export const isChild = (path: Path, parent: Path): boolean => path !== "/" && parentOf(path) === parent
+export const isChild = (path: ZnodePath, parent: ZnodePath): boolean => path !== "/" && parentOf(path) === parent
 
 /** The paths of all nodes below this one that are known, or that an open request may create. */
-export function childrenOf({ nodes, open, lost }: VisibleZooKeeper, path: Path): readonly Path[] {
+export function childrenOf({ nodes, open, lost }: VisibleZooKeeper, path: ZnodePath): readonly ZnodePath[] {
   const known = pathsFrom(nodes, path === "/" ? path : `${path}/`).filter((other) => isChild(other, path))
   const requested = [...open, ...lost].flatMap(({ operation }) => writesOf(operation).map((write) => write.path))
   const others = requested.filter((other) => isChild(other, path))

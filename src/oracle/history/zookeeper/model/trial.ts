@@ -1,5 +1,5 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { type Facts, meets, type Need } from "./facts.ts"
 import { numberIn, unnamed } from "./numbered-names.ts"
 import type { Answer, Write } from "./operations.ts"
@@ -18,8 +18,8 @@ import {
 /** What a write needs, and what it makes of nodes. */
 export interface Effect {
   readonly needs: readonly Need[]
-  readonly makes: Readonly<Record<Path, Facts>>
-  readonly events: Readonly<Record<Path, Version["events"]>>
+  readonly makes: Readonly<Record<ZnodePath, Facts>>
+  readonly events: Readonly<Record<ZnodePath, Version["events"]>>
   /** For each part, its node just after it. */
   readonly results: readonly Facts[]
 }
@@ -30,21 +30,21 @@ export interface Trial extends Effect {
   writes(write: Write, answer: Answer | undefined): boolean
   /** What a precondition asks of the nodes before the trial: nothing where the trial has met it, undefined where it cannot be met. */
   needed(need: Need): readonly Need[] | undefined
-  childrenOf(path: Path): readonly Path[]
+  childrenOf(path: ZnodePath): readonly ZnodePath[]
   /** Whether ZooKeeper has chosen the name of a node. */
-  isNumbered(path: Path): boolean
+  isNumbered(path: ZnodePath): boolean
   endsSession(): Effect
 }
 
 export function newTrial(state: VisibleZooKeeper, { id, session, client }: Request): Trial {
   const needs: Need[] = []
-  const makes: Record<Path, Facts> = {}
-  const events: Record<Path, Version["events"]> = {}
+  const makes: Record<ZnodePath, Facts> = {}
+  const events: Record<ZnodePath, Version["events"]> = {}
   const results: Facts[] = []
   /** By parent, the number of the last sequential node of the trial. */
-  const numbers = new Map<Path, number>()
-  const factsOf = (path: Path): Facts => makes[path] ?? newestOf(nodeAt(state, path)).facts
-  const children = (path: Path): readonly Path[] => [
+  const numbers = new Map<ZnodePath, number>()
+  const factsOf = (path: ZnodePath): Facts => makes[path] ?? newestOf(nodeAt(state, path)).facts
+  const children = (path: ZnodePath): readonly ZnodePath[] => [
     ...new Set([...childrenOf(state, path), ...Object.keys(makes).filter((made) => isChild(made, path))]),
   ]
 
@@ -54,13 +54,13 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
     return meets(made, need) === "no" ? undefined : []
   }
 
-  function requires(path: Path, facts: Facts): boolean {
+  function requires(path: ZnodePath, facts: Facts): boolean {
     const added = needed({ path, facts })
     needs.push(...(added ?? []))
     return added !== undefined
   }
 
-  function happens(path: Path, event: Version["events"][number], facts: Facts): void {
+  function happens(path: ZnodePath, event: Version["events"][number], facts: Facts): void {
     makes[path] = facts
     events[path] = [...(events[path] ?? []), event]
     if (event === "NodeDataChanged" || !state.rules.countsChildren) return
@@ -77,7 +77,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
   }
 
   /** Whether a node that was just written can be as the response shows it. */
-  function shows(path: Path, { node }: Answer): boolean {
+  function shows(path: ZnodePath, { node }: Answer): boolean {
     const facts = { ...factsOf(path), ...node }
     const isPossible = meets(factsOf(path), { facts }) !== "no"
     makes[path] = facts
@@ -85,7 +85,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
     return isPossible
   }
 
-  function isNextNumber(name: Path): boolean {
+  function isNextNumber(name: ZnodePath): boolean {
     const number = numberIn(name) ?? -1
     const last = numbers.get(parentOf(name)) ?? -1
     numbers.set(parentOf(name), number)
@@ -132,10 +132,10 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
     return shows(path, answer)
   }
 
-  const finds = (path: Path, version = -1): boolean =>
+  const finds = (path: ZnodePath, version = -1): boolean =>
     requires(path, { exists: true, ...(version !== -1 && { version }) })
 
-  function deletes(path: Path, version?: number): boolean {
+  function deletes(path: ZnodePath, version?: number): boolean {
     if (!finds(path, version) || !children(path).every((child) => requires(child, { exists: false }))) return false
     happens(path, "NodeDeleted", { exists: false })
     return true

@@ -1,6 +1,6 @@
 import type { Step } from "../../../../engine/index.ts"
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Path } from "../../../../model/zookeeper/state.ts"
+import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { needsOf } from "./answers.ts"
 import { deletionsAfter } from "./changes.ts"
 import { meets, type Need } from "./facts.ts"
@@ -56,7 +56,7 @@ function everyUnseen(state: VisibleZooKeeper, request: Request, { answer }: Rece
   ]
 }
 
-const namesFor = (state: VisibleZooKeeper, paths: readonly Path[]): readonly Step[] =>
+const namesFor = (state: VisibleZooKeeper, paths: readonly ZnodePath[]): readonly Step[] =>
   paths.flatMap((to) => namelessLike(state, to).map((from) => ({ action: "GetsName", choice: { from, to } })))
 
 /** The same for the news that a session has expired: a write may have needed one of its nodes. */
@@ -159,7 +159,7 @@ function canMatter({ operation }: Request, write: Write, other: Write, all: read
   return all.some((one) => writesOf(one.operation).some((write) => write.f === opposite && write.path === path))
 }
 
-const pathsOf = ({ operation }: Request): readonly Path[] => writesOf(operation).map(({ path }) => path)
+const pathsOf = ({ operation }: Request): readonly ZnodePath[] => writesOf(operation).map(({ path }) => path)
 
 /** A session expires, or its client has closed it. */
 const endsOf = (open: readonly Request[], sessions: readonly string[]): readonly Step[] => [
@@ -170,6 +170,6 @@ const endsOf = (open: readonly Request[], sessions: readonly string[]): readonly
 ]
 
 /** The sessions that take some of these nodes with them when they end. */
-const sessionsOf = (state: VisibleZooKeeper, paths: ReadonlySet<Path>): readonly string[] => [
+const sessionsOf = (state: VisibleZooKeeper, paths: ReadonlySet<ZnodePath>): readonly string[] => [
   ...new Set([...paths].flatMap((path) => newestOf(nodeAt(state, path)).facts.session ?? [])),
 ]

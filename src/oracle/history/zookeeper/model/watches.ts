@@ -1,5 +1,5 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { WatchEvent } from "../../../../model/zookeeper/messages.ts"
+import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import type { Read } from "./operations.ts"
 import { type ChangeId, isAfter } from "./order.ts"
 import {
@@ -13,7 +13,7 @@ import {
   withClient,
 } from "./state.ts"
 
-export type EventType = WatchEvent["type"]
+export type EventType = ZkWatchEvent["type"]
 
 /** A change that fires a watch. */
 export interface Trigger {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import { children, parentOf } from "../../../../model/zookeeper/data/tree.ts"
+import { listChildren, parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { Steps } from "../../core/exchange.ts"
 import { type Command, type Feature, oneOf } from "../../core/feature.ts"
 import { anyPlace, anyRead, childOf, livePath, partAt, pathFor, rarely, somePath } from "../choices.ts"
@@ -34,7 +34,7 @@ function* watchSome(state: State, session: Session, { f, place, isBlind }: Watch
 /** Creates, sets or deletes a node or one of its children. */
 function* change(state: State, near: string, { writer, isBelow, removes }: Changed): Steps {
   const tree = treeOf(state)
-  const path = isBelow && tree.nodes[near] ? childOf(near, children(tree, near)[0] ?? "x") : near
+  const path = isBelow && tree.nodes[near] ? childOf(near, listChildren(tree, near)[0] ?? "x") : near
   let f: "create" | "delete" | "set" = "set"
   if (tree.nodes[path] === undefined) f = "create"
   else if (removes && path !== "/") f = "delete"

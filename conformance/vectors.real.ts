@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util"
 import { describe, expect, test } from "vitest"
-import { testVectors } from "../src/commands/vectors/index.ts"
-import type { RequestVector, Vector } from "../src/commands/vectors/vector.ts"
+import { generateVectors } from "../src/commands/vectors/index.ts"
+import type { RequestVector, TestVector } from "../src/commands/vectors/vector.ts"
 import { startKafkaTarget } from "./kafka/vectors.ts"
 import { startZooKeeperTarget } from "./zookeeper/vectors.ts"
 
@@ -15,7 +15,7 @@ describe.each([
   test("a real cluster gives only answers that the vectors allow", async () => {
     const target = await start()
     try {
-      const vectors = [...testVectors(system, { seed: 3, steps: 60 })].slice(1) as unknown as readonly Vector[]
+      const vectors = [...generateVectors(system, { seed: 3, steps: 60 })].slice(1) as unknown as readonly TestVector[]
       for (const vector of vectors) {
         if ("allowed" in vector) {
           const answer = await target.send(vector)

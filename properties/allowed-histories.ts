@@ -1,4 +1,4 @@
-import { dataText } from "../src/engine/data.ts"
+import { toCanonicalJson } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
 import type { Observer } from "../src/oracle/history/follow/index.ts"
 import { newStateFinder, type Possible } from "../src/oracle/history/follow/possible-states.ts"
@@ -45,10 +45,10 @@ export function createHistoryAutomaton<E extends HistoryEvent, C, S extends obje
   const numbers = new Map<string, number>()
   const memo = new Map<string, number | null>()
 
-  const formatStates = (states: readonly Possible<S>[]): string => dataText(states.map(({ state }) => state))
+  const formatStates = (states: readonly Possible<S>[]): string => toCanonicalJson(states.map(({ state }) => state))
 
   function numberOf(prefix: HistoryPrefix<E, S>): number {
-    const text = `${formatStates(prefix.states)} ${dataText(prefix.open)} ${prefix.last}`
+    const text = `${formatStates(prefix.states)} ${toCanonicalJson(prefix.open)} ${prefix.last}`
     const existing = numbers.get(text)
     if (existing !== undefined) return existing
     const number = known.length

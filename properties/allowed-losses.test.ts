@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { always, changed, type Model } from "../src/engine/index.ts"
+import { always, applyEffect, type Model } from "../src/engine/index.ts"
 import { withAllowedLosses } from "../src/formats/spec/allowed-losses.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
 import { packageRoot } from "../src/support/package-root.ts"
@@ -17,7 +17,7 @@ test.each([
     withAllowedLosses(model, failing, allowedLosses).flatMap((one) =>
       one.kind === "always" && one.broken(state) ? [one.name] : [],
     )
-  const afterFault = changed(initial, ({ budgets }) => {
+  const afterFault = applyEffect(initial, ({ budgets }) => {
     budgets[budget] = 0
   })
   expect([initial, afterFault].map(violatedIn)).toEqual([[exempt, checked], [checked]])

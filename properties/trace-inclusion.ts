@@ -1,5 +1,5 @@
 import { type EnabledStep, enabledSteps, type Model } from "../src/engine/index.ts"
-import { newIntern } from "../src/engine/intern.ts"
+import { newValueInterner } from "../src/engine/intern.ts"
 import { take } from "../src/engine/walk.ts"
 import { invariant } from "../src/support/errors.ts"
 
@@ -103,7 +103,7 @@ function buildGraph<S extends object>(
  * once.
  */
 function newStateNumbering(): (state: object) => number {
-  const { idOf } = newIntern()
+  const { idOf } = newValueInterner()
   const numbers = new Map<string, number>()
   return (state) => {
     const parts = Object.entries(state).map(([key, part]) => (key === "history" ? null : idOf(part)))

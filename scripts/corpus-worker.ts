@@ -1,15 +1,15 @@
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { examine, type Figures, isAsExpected } from "../src/commands/bugs/examine.ts"
-import { bugTraceText } from "../src/commands/bugs/trace.ts"
+import { type BugFigures, examineBug, isAsExpected } from "../src/commands/bugs/examine.ts"
+import { formatBugTrace } from "../src/commands/bugs/trace.ts"
 import { readBugs } from "../src/formats/spec/bugs.ts"
 import { invariant } from "../src/support/errors.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 
 /** What a worker found out about a bug; the text of the trace is empty where there is none. */
 export interface Answer {
-  readonly figures: Figures
+  readonly figures: BugFigures
   readonly isAsExpected: boolean
   readonly traceText: string
 }
@@ -19,13 +19,13 @@ const bugs = readBugs(join(packageRoot, "spec/bugs"))
 process.on("message", (id) => {
   const bug = bugs.find((one) => one.id === id)
   invariant(bug !== undefined, `there is no bug ${String(id)}`)
-  const examined = examine(bug, systems)
+  const examined = examineBug(bug, systems)
   const { figures } = examined
   const file = join(packageRoot, "traces/bugs", `${bug.id}.yaml`)
   const answer: Answer = {
     figures,
     isAsExpected: isAsExpected(bug, figures),
-    traceText: bugTraceText(examined, existsSync(file) ? readFileSync(file, "utf8") : ""),
+    traceText: formatBugTrace(examined, existsSync(file) ? readFileSync(file, "utf8") : ""),
   }
   process.send?.(answer)
 })

@@ -1,13 +1,13 @@
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../properties/systems.ts"
-import { jsonSchemas, schemaFolder, schemaText } from "../src/formats/spec/json-schemas.ts"
+import { buildJsonSchemas, formatSchema, schemaFolder } from "../src/formats/spec/json-schemas.ts"
 import { traceSchema } from "../src/formats/trace/trace.ts"
 import { historyLine } from "../src/oracle/history/judge-history.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import { generateLibraryTypes } from "./library-types/sources.ts"
 
 /** Writes the JSON Schemas, and the generated types of the library: `npm run schema`. */
-for (const [name, schema] of Object.entries(jsonSchemas(systems, traceSchema, historyLine())))
-  writeFileSync(join(packageRoot, schemaFolder(name), name), schemaText(schema))
+for (const [name, schema] of Object.entries(buildJsonSchemas(systems, traceSchema, historyLine())))
+  writeFileSync(join(packageRoot, schemaFolder(name), name), formatSchema(schema))
 for (const [path, text] of generateLibraryTypes()) writeFileSync(join(packageRoot, path), text)

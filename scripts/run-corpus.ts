@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import type { Figures } from "../src/commands/bugs/examine.ts"
-import { costOf, recordFile, recordText } from "../src/commands/bugs/recorded.ts"
-import { type Bug, entryOf, readBugs } from "../src/formats/spec/bugs.ts"
+import type { BugFigures } from "../src/commands/bugs/examine.ts"
+import { estimateCost, formatFigures, recordFile } from "../src/commands/bugs/recorded.ts"
+import { type Bug, readBugs, requireBugEntry } from "../src/formats/spec/bugs.ts"
 import { packageRoot } from "../src/support/package-root.ts"
 import type { Answer } from "./corpus-worker.ts"
 
@@ -17,11 +17,13 @@ import type { Answer } from "./corpus-worker.ts"
  */
 const given = process.argv.slice(2)
 const all = readBugs(join(packageRoot, "spec/bugs"))
-const ids = given.filter((one) => !/^\d+$/.test(one)).map((one) => entryOf(one, { bugs: all, outOfScope: [] }).id)
+const ids = given
+  .filter((one) => !/^\d+$/.test(one))
+  .map((one) => requireBugEntry(one, { bugs: all, outOfScope: [] }).id)
 const bugs = ids.length === 0 ? all : all.filter(({ id }) => ids.includes(id))
 const file = recordFile(packageRoot)
-const before: readonly Figures[] = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : []
-const cost = ({ id }: Bug): number => costOf(before.find((figures) => figures.id === id))
+const before: readonly BugFigures[] = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : []
+const cost = ({ id }: Bug): number => estimateCost(before.find((figures) => figures.id === id))
 const queue = bugs.toSorted((a, b) => cost(b) - cost(a))
 const answers = new Map<string, Answer>()
 
@@ -53,4 +55,4 @@ mkdirSync(traces, { recursive: true })
 for (const { figures, traceText } of answers.values())
   if (traceText !== "") writeFileSync(join(traces, `${figures.id}.yaml`), traceText)
 const figures = all.flatMap(({ id }) => answers.get(id)?.figures ?? before.find((one) => one.id === id) ?? [])
-writeFileSync(file, recordText(figures))
+writeFileSync(file, formatFigures(figures))

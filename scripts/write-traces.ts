@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { createMutantCheck, type PropertyMutant, propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
-import { pairOf } from "../src/commands/bugs/pair.ts"
-import { bugTraceAgain, foundTraceText } from "../src/commands/bugs/trace.ts"
-import { tracePlan } from "../src/commands/bugs/trace-plan.ts"
+import { buildScenarioPair } from "../src/commands/bugs/pair.ts"
+import { formatFoundTrace, rewriteBugTrace } from "../src/commands/bugs/trace.ts"
+import { planTraces } from "../src/commands/bugs/trace-plan.ts"
 import { exhaustive, explore } from "../src/engine/index.ts"
 import { type Bug, readBugs } from "../src/formats/spec/bugs.ts"
 import { traceOf } from "../src/formats/trace/violation.ts"
@@ -18,7 +18,7 @@ import { packageRoot } from "../src/support/package-root.ts"
  */
 try {
   const bugs = readBugs(join(packageRoot, "spec/bugs"))
-  const plan = tracePlan(packageRoot, { wrongModels: propertyMutants, bugs }, process.argv.slice(2))
+  const plan = planTraces(packageRoot, { wrongModels: propertyMutants, bugs }, process.argv.slice(2))
   for (const { of, file } of plan.wrongModels) write(file, () => ofWrongModel(of, file))
   for (const { of, file } of plan.bugs) write(file, (recorded) => ofBug(of, recorded))
   if (plan.wrongModels.length + plan.bugs.length === 0) console.log("No trace is missing.")
@@ -55,9 +55,9 @@ function ofWrongModel(wrongModel: PropertyMutant, file: string): string | null {
 }
 
 function ofBug(bug: Bug, recorded: string): string | null {
-  const side = pairOf(bug, systems).before
-  const again = recorded === "" ? null : bugTraceAgain(bug, side, recorded)
+  const side = buildScenarioPair(bug, systems).before
+  const again = recorded === "" ? null : rewriteBugTrace(bug, side, recorded)
   if (again !== null) return again
   const report = exhaustive(side.model, [side.property])
-  return report.violation === undefined ? null : foundTraceText(bug, side, { report, violation: report.violation })
+  return report.violation === undefined ? null : formatFoundTrace(bug, side, { report, violation: report.violation })
 }

@@ -1,7 +1,7 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { affectedIn } from "../src/formats/spec/affected.ts"
+import { parseAffected } from "../src/formats/spec/affected.ts"
 import { readBugs } from "../src/formats/spec/bugs.ts"
 import { profileChoices, ruleChoices } from "../src/formats/spec/choices.ts"
 import { readHistories } from "../src/formats/spec/history.ts"
@@ -68,7 +68,7 @@ test("some release has each value that is labelled as older", () => {
 test("a bug that a release has needs no wrong or unreleased value", () => {
   const never = new Set(labelled("wrong", "unreleased"))
   const needing = bugs
-    .filter((bug) => typeof affectedIn(bug) === "object")
+    .filter((bug) => typeof parseAffected(bug) === "object")
     .flatMap(({ id, choice }) => Object.entries(choice).map(([name, value]) => [id, `${name}=${value}`] as const))
   expect(needing.length).toBeGreaterThan(100)
   expect(needing.filter(([, value]) => never.has(value))).toEqual([])

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { buildScenario } from "../src/formats/spec/scenario.ts"
 import { search } from "../src/library/search.ts"
 import { parseText } from "../src/support/yaml/document.ts"
 import { isThorough } from "./thorough.ts"
@@ -23,7 +23,7 @@ run: { runs: 500, depth: 80 }
 `
 
 const searched = (unclean: string, seed: number) =>
-  search(scenarioOf(parseText(twoBrokers(unclean), "two.yaml"), systems), { seed })
+  search(buildScenario(parseText(twoBrokers(unclean), "two.yaml"), systems), { seed })
 
 test.each(isThorough ? [1, 2, 3, 4, 5] : [1])("an unclean election of two brokers loses a record (seed %d)", (seed) => {
   const { violation } = searched("on", seed)

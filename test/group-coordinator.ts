@@ -1,4 +1,4 @@
-import { frozen } from "../src/engine/data.ts"
+import { deepFreeze } from "../src/engine/data.ts"
 import { textCodec } from "../src/model/groups/codec.ts"
 import { type CoordinatorRules, coordinatorBehaviour } from "../src/model/groups/coordinator/behaviour.ts"
 import { decide } from "../src/model/groups/coordinator/decide.ts"
@@ -25,7 +25,7 @@ export function newCoordinator(rules: Partial<CoordinatorRules> = {}, partitions
       compile: (regex: string) =>
         regex === "(" ? null : { matches: (topic: string) => new RegExp(`^(${regex})$`).test(topic) },
     }
-    const { groups, records, responses, deferred } = frozen(decide(context, it.groups, input))
+    const { groups, records, responses, deferred } = deepFreeze(decide(context, it.groups, input))
     it.groups = groups
     it.log.push(...records)
     return [...responses, ...deferred.flatMap((one) => ("to" in one ? [one] : ask("", one, groupId)))]

@@ -1,8 +1,8 @@
 import type { Draft } from "immer"
 import { groupProperties } from "../properties/groups/index.ts"
 import { heal } from "../src/engine/healing.ts"
-import { changed, initialState, type Model, type Property, replay } from "../src/engine/index.ts"
-import { brokenAt } from "../src/formats/trace/judge.ts"
+import { applyEffect, initialState, type Model, type Property, replay } from "../src/engine/index.ts"
+import { checkPropertyAt } from "../src/formats/trace/judge.ts"
 import { groupsConfig, promptInGroups } from "../src/model/groups/config.ts"
 import { consumerGroups, createGroupSetup } from "../src/model/groups/model.ts"
 import type { GroupModelState, GroupSetup } from "../src/model/groups/state.ts"
@@ -40,7 +40,7 @@ export class GroupRun {
 
   /** Does what only a mutant would do. */
   forge(change: (draft: Draft<GroupModelState>, world: GroupSetup) => void): this {
-    this.state = changed(this.state, (draft) => void change(draft, this.world))
+    this.state = applyEffect(this.state, (draft) => void change(draft, this.world))
     return this
   }
 
@@ -52,7 +52,7 @@ export class GroupRun {
     const where =
       property.kind === "afterHealing"
         ? property.broken(state)
-        : brokenAt(property as Property<object>, state, state, { action: "", choice: {} })
+        : checkPropertyAt(property as Property<object>, state, state, { action: "", choice: {} })
     return where !== null
   }
 }

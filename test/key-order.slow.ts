@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
-import { frozen, isObject, sameData } from "../src/engine/data.ts"
+import { deepFreeze, isObject, sameData } from "../src/engine/data.ts"
 import { modelRun } from "../src/engine/index.ts"
 import { replay } from "../src/engine/replay.ts"
 import { applyStep } from "../src/engine/walk.ts"
@@ -26,7 +26,7 @@ function reversed<T>(data: T): T {
             .reverse(),
         ))
   copies.set(data, copy)
-  return frozen(copy) as T
+  return deepFreeze(copy) as T
 }
 
 // A search keeps the first of several equal values, and with threads timing decides which that is.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { extendSystem } from "../src/formats/spec/extension.ts"
-import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { buildScenario } from "../src/formats/spec/scenario.ts"
 import type { System } from "../src/formats/spec/system.ts"
 import { search } from "../src/library/search.ts"
 import { parseText } from "../src/support/yaml/document.ts"
@@ -34,7 +34,7 @@ const replaceable: System = {
 
 function searchWith(rules: object, keys = {}, options = {}) {
   const document = parseText(storeText(keys), "store.yaml")
-  return search(scenarioOf(document, [extendSystem(replaceable, { rules })], [], storeRoot()), options)
+  return search(buildScenario(document, [extendSystem(replaceable, { rules })], [], storeRoot()), options)
 }
 
 test("a known bug does not excuse a violation that also needs the user's rule", () => {

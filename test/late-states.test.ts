@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { dataText } from "../src/engine/data.ts"
+import { toCanonicalJson } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
 import { enabledSteps, take } from "../src/engine/walk.ts"
 import { kraftCluster, kraftClusterConfig, noKraftBudgets } from "../src/model/kraft/index.ts"
@@ -32,15 +32,15 @@ const withKraft =
 
 /** All reachable states, without the parts that count the late channels. */
 function reachable(model: Model<State>): ReadonlySet<string> {
-  const states = new Map([[dataText(model.initial), initialState(model)]])
+  const states = new Map([[toCanonicalJson(model.initial), initialState(model)]])
   for (const state of states.values())
     for (const step of enabledSteps(model, state)) {
       const after = take(state, step)
-      states.set(dataText(after), after)
+      states.set(toCanonicalJson(after), after)
     }
   return new Set(
     [...states.values()].map((state) =>
-      dataText({ ...state, lateChannels: {}, budgets: { ...state.budgets, late: 0 } }),
+      toCanonicalJson({ ...state, lateChannels: {}, budgets: { ...state.budgets, late: 0 } }),
     ),
   )
 }

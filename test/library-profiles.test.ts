@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { configurationOf } from "../src/formats/spec/configuration.ts"
+import { readPlainConfiguration } from "../src/formats/spec/configuration.ts"
 import { readProfiles } from "../src/formats/spec/profiles.ts"
 import {
   type ClusterState,
@@ -21,7 +21,7 @@ import { run } from "./drivers/zookeeper.ts"
 const systemCalled = (name: string): System => systems.find((system) => system.name === name) as System
 
 const inScenario = (system: System, config: object, ...settings: readonly string[]): unknown =>
-  configurationOf(parseText(JSON.stringify({ config }), "scenario.yaml"), system, systems, {
+  readPlainConfiguration(parseText(JSON.stringify({ config }), "scenario.yaml"), system, systems, {
     overrides: settings.map(parseOverride),
   })
 

@@ -1,5 +1,5 @@
 import { newInterner, rowKey } from "../src/engine/components.ts"
-import { newJudge } from "../src/engine/judge.ts"
+import { newPropertyChecker } from "../src/engine/judge.ts"
 import type { Model, Step } from "../src/engine/model.ts"
 import type { Property } from "../src/engine/property.ts"
 import { enabledSteps, initialState, take } from "../src/engine/walk.ts"
@@ -21,7 +21,7 @@ export function referenceSearch<S extends object>(
   properties: readonly Property<S>[],
   depthMax = Number.POSITIVE_INFINITY,
 ): ReferenceReport {
-  const judge = newJudge(properties)
+  const judge = newPropertyChecker(properties)
   const interner = newInterner(model)
   const seen = new Map<string, Node<S>>()
   const initial: Node<S> = { state: initialState(model), depth: 1, step: null, parent: null }

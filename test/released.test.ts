@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { checkpointFile } from "../src/cli/process/checkpoint-file.ts"
 import { readSaved } from "../src/commands/chaos/options/saved.ts"
-import { identityOf } from "../src/commands/check/saved-search.ts"
+import { resolveSearchIdentity } from "../src/commands/check/saved-search.ts"
 import { exhaustive } from "../src/engine/index.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
 import { judgeTrace } from "../src/formats/trace/judge.ts"
@@ -37,7 +37,7 @@ describe("what version 0.1.0 wrote still opens", () => {
     const scenario = readScenario(released("ensemble.yaml"), systems)
     const load = () => checkpointFile(released("ensemble.search"), Number.POSITIVE_INFINITY, () => 0).load
     const report = exhaustive(scenario.model, scenario.properties, {
-      of: identityOf(scenario, load()),
+      of: resolveSearchIdentity(scenario, load()),
       checkpoint: { isDue: () => false, save: () => undefined, load: load() },
     })
     expect(report).toMatchObject({ verdict: "holds", states: { distinct: 4_722, generated: 11_211 }, depth: 21 })

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../properties/systems.ts"
 import { explore } from "../src/engine/index.ts"
-import { findScenario, scenarioNames } from "../src/formats/spec/find-scenario.ts"
+import { findScenario, listScenarioNames } from "../src/formats/spec/find-scenario.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
 import { readScenario } from "../src/formats/spec/scenario.ts"
 import { packageRoot } from "../src/support/package-root.ts"
@@ -41,7 +41,7 @@ const verdicts: Readonly<Record<string, string>> = {
 }
 
 test("every scenario has its verdict here", () => {
-  expect(scenarioNames(packageRoot)).toEqual(Object.keys(verdicts))
+  expect(listScenarioNames(packageRoot)).toEqual(Object.keys(verdicts))
 })
 
 /** Known bugs that the search of a scenario must hit by itself. */

@@ -1,11 +1,11 @@
 import fc from "fast-check"
 import { systems } from "../properties/systems.ts"
-import { type Scenario, scenarioOf } from "../src/formats/spec/scenario.ts"
+import { buildScenario, type Scenario } from "../src/formats/spec/scenario.ts"
 import { parseText } from "../src/support/yaml/document.ts"
 
 /** A scenario that allows only the budgets in its configuration. */
 export const scenarioWith = (model: string, config: object): Scenario =>
-  scenarioOf(parseText(JSON.stringify({ model, about: "A test", otherBudgets: 0, config }), "test.yaml"), systems)
+  buildScenario(parseText(JSON.stringify({ model, about: "A test", otherBudgets: 0, config }), "test.yaml"), systems)
 
 const { constantFrom, integer, record, subarray } = fc
 

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { action, afterHealing, always, alwaysNext, sometimes } from "../src/engine/index.ts"
 import { parseOverride } from "../src/formats/spec/overrides.ts"
-import { scenarioOf } from "../src/formats/spec/scenario.ts"
+import { buildScenario } from "../src/formats/spec/scenario.ts"
 import { system } from "../src/formats/spec/system.ts"
 import { parseText } from "../src/support/yaml/document.ts"
 import { fileIn, toyRoot } from "./toy-io.ts"
@@ -187,4 +187,4 @@ export const storeText = (keys: object = {}): string =>
   )
 
 export const storeScenario = (root: string, keys: object = {}, ...set: readonly string[]) =>
-  scenarioOf(parseText(storeText(keys), "store.yaml"), [store], set.map(parseOverride), root)
+  buildScenario(parseText(storeText(keys), "store.yaml"), [store], set.map(parseOverride), root)

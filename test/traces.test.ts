@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { propertyMutants } from "../properties/mutants/index.ts"
 import { systems } from "../properties/systems.ts"
-import { tracePlan } from "../src/commands/bugs/trace-plan.ts"
+import { planTraces } from "../src/commands/bugs/trace-plan.ts"
 import { readBugs } from "../src/formats/spec/bugs.ts"
 import { judgeTrace } from "../src/formats/trace/judge.ts"
 import { readTrace } from "../src/formats/trace/read.ts"
@@ -14,7 +14,7 @@ const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
 
 test("there is a trace for every wrong model and for every bug, and no other", () => {
-  const plan = tracePlan(packageRoot, { wrongModels: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
+  const plan = planTraces(packageRoot, { wrongModels: propertyMutants, bugs: readBugs(join(packageRoot, "spec/bugs")) })
   expect(plan, "npm run traces").toEqual({ wrongModels: [], bugs: [], orphans: [] })
 })
 

@@ -1,6 +1,6 @@
 import { RealCluster } from "../../src/commands/lockstep/real/real-cluster.ts"
 import type { PartitionView, Request, Round, ServerEvent } from "../../src/commands/lockstep/recording/tape.ts"
-import { columns } from "../../src/support/columns.ts"
+import { alignColumns } from "../../src/support/columns.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 
 /** One step of a script on two brokers and one topic. */
@@ -55,7 +55,7 @@ export const findingOf = (lockOut: LockOut): Finding => ({
   },
 })
 
-const line = (cells: readonly string[]): string => columns([cells], { widths: [48, 6, 8, 3] }).join("")
+const line = (cells: readonly string[]): string => alignColumns([cells], { widths: [48, 6, 8, 3] }).join("")
 
 const cellsOf = (view: PartitionView | undefined): readonly string[] =>
   view === undefined ? [] : [`${view.leader ?? "none"}`, `${view.replicas}`, `${view.isr}`, `${view.elr}`]

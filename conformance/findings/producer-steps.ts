@@ -1,5 +1,5 @@
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import { columns } from "../../src/support/columns.ts"
+import { alignColumns } from "../../src/support/columns.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import { type Batch, isData } from "../../src/wire/kafka/records/batch.ts"
 import type { Partition } from "../../src/wire/recorder/kafka/calls/call.ts"
@@ -20,7 +20,7 @@ type Topic = (typeof topics)[number]
 
 const unknown = "unknown id"
 
-const line = (cells: readonly string[]): string => columns([cells], { widths: [34, 22, 14, 5, 24] }).join("")
+const line = (cells: readonly string[]): string => alignColumns([cells], { widths: [34, 22, 14, 5, 24] }).join("")
 
 /** One broker, two topics, and producers with the same transactional id. Each step prints a row, and returns whether it succeeded. */
 export class ProducerSteps {

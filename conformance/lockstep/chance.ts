@@ -1,7 +1,7 @@
-import { type Chance, chanceOf } from "../../src/engine/index.ts"
+import { type Chance, newChance } from "../../src/engine/index.ts"
 import { newRunSeeds } from "../../src/engine/random/run-seeds.ts"
 
-export const chanceFrom = (seed: number): Chance => chanceOf(newRunSeeds(seed)(0))
+export const chanceFrom = (seed: number): Chance => newChance(newRunSeeds(seed)(0))
 
 /** A weight, and the values that share it. */
 export type Option<T> = readonly [weight: number, values: readonly T[]]

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname } from "node:path"
-import { groupedBy } from "../../src/support/collections.ts"
+import { groupBy } from "../../src/support/collections.ts"
 import { QuorateError } from "../../src/support/errors.ts"
 import { type Examination, repeated, shrunk } from "./examine.ts"
 import { record, type Script } from "./record.ts"
@@ -63,7 +63,7 @@ export class Session<T extends Types> {
         `  ${where}: ${symptomOf(one)}. It ${again.includes(one) ? "recurs" : "does not recur"} on a new cluster.`,
       )
     }
-    for (const [symptom, [earliest]] of groupedBy(again, symptomOf)) {
+    for (const [symptom, [earliest]] of groupBy(again, symptomOf)) {
       if (earliest === undefined || this.#symptoms.has(symptom)) continue
       this.#symptoms.add(symptom)
       await this.#shrink(tape, earliest, `${name}-shrunk-${this.#symptoms.size}`)

@@ -2,7 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { modelRun, replay, type Step } from "../../src/engine/index.ts"
 import { findScenario } from "../../src/formats/spec/find-scenario.ts"
-import { override, parseOverride } from "../../src/formats/spec/overrides.ts"
+import { applyOverrides, parseOverride } from "../../src/formats/spec/overrides.ts"
 import { readScenario } from "../../src/formats/spec/scenario.ts"
 import type { GroupsConfig } from "../../src/model/groups/config.ts"
 import { partitionsIn } from "../../src/model/groups/coordinator/group.ts"
@@ -89,7 +89,7 @@ function verdictsOf(numRuns: number, ...set: readonly string[]) {
   const { system, config, knownDefects } = readScenario(findScenario("consumer-groups").path, systems, {
     overrides: ["budgets.records=8", ...set].map(parseOverride),
   })
-  const corrected = override(
+  const corrected = applyOverrides(
     system,
     config,
     knownDefects.flatMap(({ correction }) => correction),

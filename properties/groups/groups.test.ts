@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { propertiesFor } from "../../src/commands/check/chosen-properties.ts"
+import { selectProperties } from "../../src/commands/check/chosen-properties.ts"
 import { exhaustive, type Property } from "../../src/engine/index.ts"
 import { findScenario } from "../../src/formats/spec/find-scenario.ts"
-import { asProperty } from "../../src/formats/spec/goal.ts"
+import { goalToProperty } from "../../src/formats/spec/goal.ts"
 import { parseOverride } from "../../src/formats/spec/overrides.ts"
-import { readScenario, scenarioOf } from "../../src/formats/spec/scenario.ts"
+import { buildScenario, readScenario } from "../../src/formats/spec/scenario.ts"
 import { storyText } from "../../src/formats/trace/story-text.ts"
 import { parseText } from "../../src/support/yaml/document.ts"
 import { some } from "../../test/thorough.ts"
@@ -12,7 +12,10 @@ import { systems } from "../systems.ts"
 import { forbid } from "./facts.ts"
 
 const scenario = (config: string) =>
-  scenarioOf(parseText(`model: consumer-groups\nabout: x\notherBudgets: 0\nconfig: { ${config} }`, "s.yaml"), systems)
+  buildScenario(
+    parseText(`model: consumer-groups\nabout: x\notherBudgets: 0\nconfig: { ${config} }`, "s.yaml"),
+    systems,
+  )
 
 test.each(["slow-handler", "skipped-at-latest", "librdkafka-auto-commit"])("the fix that %s names works", (name) => {
   const read = (...set: string[]) =>
@@ -35,7 +38,9 @@ test.each(
   const { model, properties } = scenario(
     `kafka: { topics: { orders: { partitions: 1 } } }, group: { auto.offset.reset: earliest }, prompt: [log, answers, callbacks, polls], budgets: { ${budgets} }`,
   )
-  const goals = properties.flatMap((one) => (one.kind === "sometimes" && one.name === name ? [asProperty(one)] : []))
+  const goals = properties.flatMap((one) =>
+    one.kind === "sometimes" && one.name === name ? [goalToProperty(one)] : [],
+  )
   expect(exhaustive(model, goals).violation?.length).toBeLessThan(14)
 })
 
@@ -71,7 +76,7 @@ test.each([
 })
 
 test("a check watches each allowed outcome once", () => {
-  const names = propertiesFor(scenario("group: { group.max.size: 1 }"), undefined).map(({ name }) => name)
+  const names = selectProperties(scenario("group: { group.max.size: 1 }"), undefined).map(({ name }) => name)
   expect(names.filter((name) => name === "a-consumer-fails-on-group-size")).toHaveLength(1)
 })
 

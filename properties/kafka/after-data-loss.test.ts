@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { changed } from "../../src/engine/index.ts"
+import { applyEffect } from "../../src/engine/index.ts"
 import type { ClusterState } from "../../src/model/zk-mode/index.ts"
 import { clusterOf, goOn, oneByOne } from "../../test/drivers/cluster.ts"
 import { run } from "../../test/drivers/zookeeper.ts"
@@ -38,7 +38,7 @@ describe.each(["givesUp", "retries", "idempotent"])("a record after a disk loss,
   }
 
   test("must not vanish", () => {
-    const vanished = changed(written, ({ replicas }) => {
+    const vanished = applyEffect(written, ({ replicas }) => {
       Object.assign(replicas["2/orders-0"] ?? {}, { log: [], highWatermark: 0 })
     })
     expect(violations(written)).toEqual([null, null, null])
@@ -79,7 +79,7 @@ test("retention before a loss explains no missing record at a reused offset", ()
     loseDisk,
     produce,
   )
-  const vanished = changed(reused, ({ replicas }) => {
+  const vanished = applyEffect(reused, ({ replicas }) => {
     Object.assign(replicas["2/orders-0"] ?? {}, { log: [], highWatermark: 0 })
   })
   expect(acknowledgedRecordsSurvive.broken(reused)).toBeNull()
@@ -89,7 +89,7 @@ test("retention before a loss explains no missing record at a reused offset", ()
 test("after a loss, only the retry of a lost record may come late", () => {
   const { lost } = lostOnce({ producer: "retries" })
   const endsWith = (last: number): ClusterState =>
-    changed(lost, ({ replicas }) => {
+    applyEffect(lost, ({ replicas }) => {
       const log = [3, last].map((value) => ({ value, epoch: 2, offsetDelta: 0 }))
       Object.assign(replicas["2/orders-0"] ?? {}, { log, highWatermark: 2 })
     })
@@ -105,7 +105,7 @@ describe("a record of a lost epoch that the leader still has", () => {
   )
   const lost = goOn(model, run(model, oneByOne(model, model.initial, produce), crash, loseDisk))
   const replaced = (state: ClusterState): ClusterState =>
-    changed(state, ({ replicas }) => {
+    applyEffect(state, ({ replicas }) => {
       Object.assign(replicas["1/orders-0"]?.log[0] ?? {}, { value: 9 })
     })
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { heal } from "../../src/engine/healing.ts"
-import { changed, initialState, type Step, type Where } from "../../src/engine/index.ts"
+import { applyEffect, initialState, type Step, type Where } from "../../src/engine/index.ts"
 import { recordRead } from "../../src/model/broker/client/read-history.ts"
 import type { ReplicaLogEntry } from "../../src/model/broker/index.ts"
 import { findCommitAfterLoss as committedAfterLoss } from "../../src/model/broker/replica/after-loss.ts"
@@ -25,7 +25,7 @@ const record = (value: number, epoch = 0): ReplicaLogEntry => ({ value, epoch, o
 
 /** Leader 1 and its followers have these committed logs. Earlier, it lost records of epoch 0 from an offset on, and wrote others. */
 const afterLoss = (offset: number, ofLeader: readonly ReplicaLogEntry[], ofFollowers = ofLeader): KraftCluster =>
-  changed(settled, ({ history, replicas }) => {
+  applyEffect(settled, ({ history, replicas }) => {
     history.atRisk["1/orders-0"] = offset
     history.lostEpochs["1/1/orders-0"] = 0
     history.rewritten.push("1/orders-0")
@@ -42,7 +42,7 @@ const stamped = (epoch: number, producerEpoch: number): ReplicaLogEntry => ({
 /** A consumer has read record 1 in an epoch, or has reset its offset since. It reads on at a broker that has another record there. */
 const readsOn = (broker: number, epoch: number | null, rewritten: string[], lostFrom = 0): Where | null =>
   consumersNoticeTruncation.broken(
-    changed(afterLoss(lostFrom, [record(2, 2), record(3, 2)]), (draft) => {
+    applyEffect(afterLoss(lostFrom, [record(2, 2), record(3, 2)]), (draft) => {
       draft.history.rewritten = rewritten
       draft.history.lastRead["client1/orders-0"] = { topicId: 1, offset: 0, value: 1 }
       if (epoch !== null) Object.assign(draft.clients.client1?.lastEpochs ?? {}, { "orders-0": epoch })
@@ -53,7 +53,7 @@ const readsOn = (broker: number, epoch: number | null, rewritten: string[], lost
 const harmInEpoch: Readonly<Record<string, (epoch: number) => Where | null>> = {
   "a missing record": (epoch) =>
     inSyncReplicasHoldAcknowledgedRecords.broken(
-      changed(afterLoss(0, [record(1, epoch)], []), ({ history }) => {
+      applyEffect(afterLoss(0, [record(1, epoch)], []), ({ history }) => {
         history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch: epoch }]
       }),
     ),
@@ -83,7 +83,7 @@ test.each(Object.entries(harmInEpoch))(
 )
 
 const withLatest = (state: KraftCluster, offset: number): KraftCluster =>
-  changed(state, ({ history }) => {
+  applyEffect(state, ({ history }) => {
     history.latestOffsets["client1/orders-0"] = { topicId: 1, offset }
   })
 
@@ -103,7 +103,7 @@ test.each(Object.entries(harmAtOffset1))("a loss explains %s only from the first
 test("a leader keeps its high watermark in a new epoch, unless another broker may have led in between", () => {
   const before = afterLoss(1, [record(1)])
   const after = (epochs: number): KraftCluster =>
-    changed(before, ({ replicas: { "1/orders-0": leader } }) => {
+    applyEffect(before, ({ replicas: { "1/orders-0": leader } }) => {
       if (leader) Object.assign(leader, { highWatermark: 0, leaderEpoch: leader.leaderEpoch + epochs })
     })
   expect(highWatermarkNeverFalls.broken(before, after(1), step)).not.toBeNull()
@@ -117,7 +117,7 @@ test("a consumer must notice a loss at the leader, unless it has reset its offse
 })
 
 test("the retry of a lost record is not committed by a high watermark from an old checkpoint", () => {
-  const state = changed(afterLoss(0, [record(1, 1)], []), ({ history, replicas }) => {
+  const state = applyEffect(afterLoss(0, [record(1, 1)], []), ({ history, replicas }) => {
     history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1 }]
     Object.assign(replicas["1/orders-0"]?.leadership ?? {}, { startOffset: 1 })
   })
@@ -129,7 +129,7 @@ test("the retry of a lost record is not committed by a high watermark from an ol
 test("a broker that awaits its registration may lack records only of a partition in which it lost some", () => {
   const lostIn = (partition: string): Where | null =>
     inSyncReplicasHoldAcknowledgedRecords.broken(
-      changed(afterLoss(1, [], [record(1)]), ({ history, brokers }) => {
+      applyEffect(afterLoss(1, [], [record(1)]), ({ history, brokers }) => {
         history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1 }]
         history.lossy = [1]
         history.lostEpochs = { [`1/1/${partition}`]: 0 }
@@ -147,7 +147,7 @@ test("after retention, only the copy of a deleted record may come late", () => {
   const written = goOn(model, run(model, model.initial, produce))
   const deleted = run(model, written, ["DeleteOldRecord", { broker: 1, partition: "orders-0" }])
   const endsWith = (value: number): KraftCluster =>
-    changed(deleted, ({ replicas }) => {
+    applyEffect(deleted, ({ replicas }) => {
       Object.assign(replicas["1/orders-0"] ?? {}, { log: [null, record(3), record(value)], highWatermark: 3 })
     })
   expect(recordsKeepTheirOrder.broken(endsWith(1))).toBeNull()
@@ -163,7 +163,7 @@ test.each<{ that: string; lost?: Record<string, number>; fetched?: number; count
 ])("a replica that $that counts for min.insync.replicas: $counts", ({ lost, fetched, counts }) => {
   const model = threeReplicas({ records: 1 })
   // The leader's high watermark is too high, so it acknowledges at once.
-  const hasty = changed(model.initial, ({ history, replicas }) => {
+  const hasty = applyEffect(model.initial, ({ history, replicas }) => {
     Object.assign(replicas["1/orders-0"] ?? {}, { highWatermark: 1, leaderEpoch: 1 })
     Object.assign(replicas["1/orders-0"]?.leadership?.followers ?? {}, { 2: fetched ?? 0 })
     if (lost) Object.assign(history, { lossy: [2], lostEpochs: lost })
@@ -178,7 +178,7 @@ test("within its epoch, a follower's loss explains no missing record of another 
   const committedEpoch = storedPartitions(settled)[0]?.leaderEpoch ?? 0
   const lostBy = (broker: number): Where | null =>
     inSyncReplicasHoldAcknowledgedRecords.broken(
-      changed(afterLoss(0, [record(1, committedEpoch)], []), ({ history }) => {
+      applyEffect(afterLoss(0, [record(1, committedEpoch)], []), ({ history }) => {
         history.acknowledged["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch }]
         Object.assign(history, { rewritten: [], lostEpochs: { [`${broker}/1/orders-0`]: committedEpoch } })
       }),
@@ -201,7 +201,7 @@ test("within its epoch, only the leader's loss explains that consumers miss a re
   const committedEpoch = storedPartitions(settled)[0]?.leaderEpoch ?? 0
   const lostBy = (broker: number): readonly (Where | null)[] => {
     const withLatest = (offset: number): KraftCluster =>
-      changed(afterLoss(0, []), ({ history }) => {
+      applyEffect(afterLoss(0, []), ({ history }) => {
         history.consumed["orders-0"] = [{ topicId: 1, offset: 0, value: 1, committedEpoch }]
         history.latestOffsets["client1/orders-0"] = { topicId: 1, offset, committedEpoch }
         Object.assign(history, { rewritten: [], lostEpochs: { [`${broker}/1/orders-0`]: committedEpoch } })

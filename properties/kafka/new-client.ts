@@ -1,6 +1,6 @@
 import { runFairly } from "../../src/engine/healing.ts"
-import { changed, type Model, type Step } from "../../src/engine/index.ts"
-import { enabledOf, take } from "../../src/engine/walk.ts"
+import { applyEffect, type Model, type Step } from "../../src/engine/index.ts"
+import { listEnabledSteps, take } from "../../src/engine/walk.ts"
 import {
   type BrokerId,
   clientProcess,
@@ -45,7 +45,7 @@ export function startClient<S extends KafkaClusterState>(
 ): ProbeClient {
   const name = clientProcess(client)
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
-  const started = changed(settled, (draft) => {
+  const started = applyEffect(settled, (draft) => {
     const { clients, budgets, clientChannels } = draft as KafkaClusterState as unknown as Changeable
     budgets.records = 2
     // A real consumer returns from its preferred follower to the leader after metadata.max.age.ms.
@@ -64,7 +64,7 @@ export function startClient<S extends KafkaClusterState>(
       const { client: sender, partition: to } = choice as { readonly client: number; readonly partition: string }
       return sender === client && to === partition
     }
-    const step = enabledOf(produce, from).find(({ choice }) => isWanted(choice))
+    const step = listEnabledSteps(produce, from).find(({ choice }) => isWanted(choice))
     return step === undefined ? null : runFairly(protocol, take(from, step), stepsMax, { mayRun, until }).state
   }
   return {

@@ -1,4 +1,4 @@
-import { type Model, type Property, withWholes } from "../../src/engine/index.ts"
+import { type Model, type Property, withParentProperties } from "../../src/engine/index.ts"
 import { invariant } from "../../src/support/errors.ts"
 import { systems } from "../systems.ts"
 import type { PropertyMutant } from "./mutant.ts"
@@ -23,7 +23,7 @@ export function createMutantCheck(
   let given = config
   if (side === "wrong") for (const override of Object.entries(set)) given = withValue(given, override)
   const parsed = system.config.parse(given)
-  const property = [...withWholes(system.properties(parsed)), ...(system.unpromised?.(parsed) ?? [])].find(
+  const property = [...withParentProperties(system.properties(parsed)), ...(system.unpromised?.(parsed) ?? [])].find(
     (each) => each.name === name,
   )
   invariant(property, `no property ${name}`)

@@ -1,12 +1,12 @@
 import { join } from "node:path"
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { explanationsOf } from "../../src/commands/bugs/explain-violation.ts"
+import { explainViolation } from "../../src/commands/bugs/explain-violation.ts"
 import { explore, propertiesNamed } from "../../src/engine/index.ts"
 import { readBugs } from "../../src/formats/spec/bugs.ts"
-import { configurationOf } from "../../src/formats/spec/configuration.ts"
+import { readPlainConfiguration } from "../../src/formats/spec/configuration.ts"
 import { configsByGrain } from "../../src/formats/spec/grains.ts"
-import { systemOf } from "../../src/formats/spec/scenario.ts"
+import { findSystem } from "../../src/formats/spec/scenario.ts"
 import { propertiesByName } from "../../src/formats/spec/system.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { scenarioWith, smallConfigs } from "../../test/small-configs.ts"
@@ -70,8 +70,8 @@ const bugs = isThorough ? readBugs(join(packageRoot, "spec/bugs")) : []
 
 test.runIf(isThorough)("the scenario of a bug checks its property, unless no release of ZooKeeper gives it", () => {
   const unjudged = bugs.filter(({ document, model, property }) => {
-    const system = systemOf(document, systems, model)
-    return system.unpromised?.(configurationOf(document, system, systems)).some(({ name }) => name === property)
+    const system = findSystem(document, systems, model)
+    return system.unpromised?.(readPlainConfiguration(document, system, systems)).some(({ name }) => name === property)
   })
   expect(unjudged.map(({ id }) => id).sort()).toEqual(["ZOOKEEPER-1675", "refused-client"])
 })
@@ -91,7 +91,7 @@ test.runIf(isThorough).each(Object.entries(smallConfigs))(
         healEvery: 1,
         extraRuns: 0,
       })
-      const isFalse = violation !== undefined && explanationsOf(violation, scenario, bugs).length === 0
+      const isFalse = violation !== undefined && explainViolation(violation, scenario, bugs).length === 0
       return isFalse ? [{ config, broken: violation.property }] : []
     })
     expect(unexplained).toEqual([])

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { type Always, changed } from "../../src/engine/index.ts"
+import { type Always, applyEffect } from "../../src/engine/index.ts"
 import { kraftClusterConfig, kraftTransactions } from "../../src/model/kraft/index.ts"
 import { noteError } from "../../src/model/transactions/history.ts"
 import { oneLogConfig } from "../../src/model/transactions/one-log/config.ts"
@@ -30,7 +30,7 @@ test.each([
     oneLogTransactions(oneLogConfig.parse({ budgets: state.budgets })),
   ) as Always<TransactionalState>
   const after = (fault: string): TransactionalState =>
-    changed(state, ({ budgets, history }) => {
+    applyEffect(state, ({ budgets, history }) => {
       budgets[fault] = 0
       history.producerErrors[1] = error
     })
@@ -44,7 +44,7 @@ test.each([
   ["3/__transaction_state-0", []],
 ])("after a loss in %s, a visible record of an aborted transaction in orders-0 violates %j", (lost, violated) => {
   const run = new ReplicatedRun("kraft").do("BeginTransaction", { partitions: ["orders-0"], result: "commit" }).settle()
-  run.state = changed(run.state, ({ history }) => {
+  run.state = applyEffect(run.state, ({ history }) => {
     history.atRisk[lost] = 0
     Object.assign(history.begun[1] ?? {}, { called: "abort" })
   })
@@ -53,7 +53,7 @@ test.each([
 
 test("a deleted topic does not exempt the coordinator", () => {
   const run = new ReplicatedRun("kraft", { budgets: { topicsDeleted: 1 } }).do("DeleteTopic")
-  run.state = changed(run.state, ({ history }) => {
+  run.state = applyEffect(run.state, ({ history }) => {
     history.illegalTransition = { id: "app", from: "Empty", to: "PrepareCommit", producerEpoch: 0 }
   })
   expect(run.broken()).toEqual(["no-illegal-transition"])
@@ -87,7 +87,7 @@ test.each([
     .settle()
     .do(expiry, { broker })
     .settle()
-  run.state = changed(run.state, ({ history }) => {
+  run.state = applyEffect(run.state, ({ history }) => {
     history.producerErrors[1] = error
     history.errorContexts = {
       1: { request: "Produce", deposed: [broker === 1 ? "__transaction_state-0" : "orders-0"] },
@@ -103,7 +103,7 @@ test.each(["kraft", "cluster"] as const)("in %s, a deleted topic exempts only it
       .do("BeginTransaction", { partitions: ["orders-0"], result: "commit" })
       .settle()
       .do("ReadPartition")
-    run.state = changed(run.do("DeleteTopic", { topic }).settle().state, ({ history }) => {
+    run.state = applyEffect(run.do("DeleteTopic", { topic }).settle().state, ({ history }) => {
       Object.assign(history.begun[1] ?? {}, { called: "abort" })
     })
     return run.broken()
@@ -119,7 +119,7 @@ test("with the fix of skipped-marker, the deletion of another topic skips no mar
   })
   run.do("BeginTransaction", { partitions: ["orders-0"] }).settle("AppendMarker")
   run.do("DeleteTopic", { topic: "payments" }).do("CrashBroker", { broker: 3 })
-  run.state = changed(run.state, ({ metadata }) => {
+  run.state = applyEffect(run.state, ({ metadata }) => {
     delete metadata[1]?.partitions["orders-0"]
   })
   expect(run.choices("SkipUnknownPartition")).toEqual([])
@@ -129,7 +129,7 @@ test("an input whose commit was called, but aborted, is not processed", () => {
   const rules = { application: "exactly-once", inputs: 2 }
   const transactions = oneLogTransactions(oneLogConfig.parse({ transactions: rules }))
   const { state } = new TransactionRun(rules).settle()
-  const aborted = changed(state, ({ logs }) => {
+  const aborted = applyEffect(state, ({ logs }) => {
     const marker = logs["__consumer_offsets-0"]?.entries.find((entry) => entry?.content?.kind === "marker")
     Object.assign(marker?.content ?? {}, { result: "abort" })
   })
@@ -150,7 +150,7 @@ test.each(["kraft", "cluster"] as const)(
   (mode) => {
     const violatedAfter = (broker: number): readonly string[] => {
       const run = new ReplicatedRun(mode, { budgets: { brokerCrashes: 1 } })
-      run.state = changed(run.do("CrashBroker", { broker }).state, ({ history }) => {
+      run.state = applyEffect(run.do("CrashBroker", { broker }).state, ({ history }) => {
         history.producerErrors[1] = "PRODUCER_FENCED"
         history.errorContexts = { 1: { request: "InitProducerId", deposed: [] } }
       })
@@ -181,7 +181,7 @@ test.each([
   const request = Object.values(run.state.calls).find((call) => call !== null)?.request
   invariant(transactions && request?.kind === "Produce", "the producer sends a record")
   const violatedByError = (): readonly string[] => {
-    run.state = changed(run.state, (draft) => noteError(transactions, draft, request, error))
+    run.state = applyEffect(run.state, (draft) => noteError(transactions, draft, request, error))
     return run.settle().broken()
   }
   const ofBroker = run.model.actions.map(({ name }) => [name, { broker }] as const)

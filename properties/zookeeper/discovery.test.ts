@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { changed, initialState } from "../../src/engine/index.ts"
+import { applyEffect, initialState } from "../../src/engine/index.ts"
 import { type ZooKeeperState, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { epochsArePromisedOnce } from "./discovery.ts"
 
 test("a server without a leader returns to an earlier epoch only by a restart", () => {
   const initial = initialState(zooKeeper(zooKeeperConfig.parse({ zookeeper: { grain: "zab" } })))
   const at = (acceptedEpoch: number, up: boolean, leader: number | null): ZooKeeperState =>
-    changed(initial, ({ servers, peers }) => {
+    applyEffect(initial, ({ servers, peers }) => {
       Object.assign(servers[1] ?? {}, { acceptedEpoch, up })
       Object.assign(peers[1] ?? {}, { leader })
     })

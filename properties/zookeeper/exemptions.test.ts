@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { changed, initialState } from "../../src/engine/index.ts"
+import { applyEffect, initialState } from "../../src/engine/index.ts"
 import { zxid } from "../../src/model/zookeeper/data/zxid.ts"
 import { type ZooKeeperState, zooKeeper, zooKeeperConfig } from "../../src/model/zookeeper/index.ts"
 import { followersServeWhatIsDecided } from "./followers-serve-what-is-decided.ts"
@@ -10,7 +10,7 @@ const txn = { zxid: zxid(5, 1), changes: {} }
 
 test("only an observer may serve before it has applied an earlier epoch, and only if the rest is queued", () => {
   const behind = (id: number, commitQueue: readonly object[]): ZooKeeperState =>
-    changed(initial, ({ servers, peers, history }) => {
+    applyEffect(initial, ({ servers, peers, history }) => {
       history.zkCommitted.push(txn.zxid)
       Object.assign(servers[id] ?? {}, { currentEpoch: 6 })
       Object.assign(peers[id] ?? {}, { commitQueue })
@@ -25,7 +25,7 @@ test.each([
   [2, 1],
 ])("a transaction of server %i must be logged or queued on server %i, even during a multi", (has, lacks) => {
   const queued = (logQueue: readonly object[]): ZooKeeperState =>
-    changed(initial, ({ servers, peers }) => {
+    applyEffect(initial, ({ servers, peers }) => {
       Object.assign(servers[has] ?? {}, { log: [txn], lastProcessed: txn.zxid })
       Object.assign(servers[lacks] ?? {}, { lastProcessed: zxid(5, 2) })
       Object.assign(peers[lacks] ?? {}, { logQueue, partsApplied: 1 })
@@ -40,7 +40,7 @@ test.each([
 
 test("two trees may differ during a multi, but not at the start of an epoch", () => {
   const differing = (partsApplied: number): ZooKeeperState =>
-    changed(initial, ({ servers, peers }) => {
+    applyEffect(initial, ({ servers, peers }) => {
       for (const id of [1, 2]) Object.assign(servers[id] ?? {}, { lastProcessed: zxid(5, 0) })
       Object.assign(servers[1]?.tree ?? {}, { nodes: {} })
       Object.assign(peers[1] ?? {}, { partsApplied })

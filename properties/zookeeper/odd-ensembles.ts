@@ -1,4 +1,4 @@
-import { changed, exhaustive } from "../../src/engine/index.ts"
+import { applyEffect, exhaustive } from "../../src/engine/index.ts"
 import type { Model } from "../../src/engine/model.ts"
 import { always } from "../../src/engine/property.ts"
 import { deliver, type PromptAction, withPrompt } from "../../src/model/network/prompt.ts"
@@ -57,7 +57,7 @@ function commits(
   prompt: readonly PromptAction<ZooKeeperState>[],
   ensemble: EnsembleSetup,
 ): boolean {
-  const after = changed(state, (draft) => {
+  const after = applyEffect(state, (draft) => {
     writeThroughLeader(draft, ensemble, null, { op: "setData", path: "/", data: "written", version: -1 })
     deliver<ZooKeeperState>(draft, prompt)
   })

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { text } from "node:stream/consumers"
 import { systems } from "../../properties/systems.ts"
 import { scenarioFile } from "../../src/formats/spec/find-scenario.ts"
-import { correctionsOf } from "../../src/formats/spec/known-defects.ts"
+import { collectFixes } from "../../src/formats/spec/known-defects.ts"
 import { readScenario } from "../../src/formats/spec/scenario.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { onePartition } from "./one-partition.ts"
@@ -45,7 +45,7 @@ const published = (bounds: string): readonly string[] => {
 /** Runs of one cluster without its known defects, so that the check makes them all in one go. */
 function usual(name: string): readonly string[] {
   const { knownDefects } = readScenario(scenarioFile(name).path, systems)
-  return [name, "--strategy", "swarm", ...correctionsOf(knownDefects).flatMap(({ text }) => ["--set", text])]
+  return [name, "--strategy", "swarm", ...collectFixes(knownDefects).flatMap(({ text }) => ["--set", text])]
 }
 
 const oneThread = ["--workers", "1"]

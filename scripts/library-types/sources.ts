@@ -1,10 +1,10 @@
 import { systems } from "../../properties/systems.ts"
 import { variantsOf } from "../../src/cli/list/variants.ts"
-import { scenarioFile, scenarioNames } from "../../src/formats/spec/find-scenario.ts"
+import { listScenarioNames, scenarioFile } from "../../src/formats/spec/find-scenario.ts"
 import type { KnownSetting, System } from "../../src/formats/spec/system.ts"
-import { groupedBy } from "../../src/support/collections.ts"
-import { plain } from "../../src/support/nearest.ts"
-import { type Shape, shapeOf, shapesAt } from "../../src/support/shape.ts"
+import { groupBy } from "../../src/support/collections.ts"
+import { normaliseName } from "../../src/support/nearest.ts"
+import { type SchemaShape, shapeOf, shapesAt } from "../../src/support/shape.ts"
 import { partAt } from "../../src/support/validate.ts"
 import { readDocument } from "../../src/support/yaml/document.ts"
 
@@ -23,7 +23,7 @@ export function generateLibraryTypes(): ReadonlyMap<string, string> {
     const lines = [`/** ${about} Written by \`npm run schema\`. */`, ...block(`export interface ${name}`, members), ""]
     sources.set(`src/library/generated/${file}.ts`, lines.join("\n"))
   }
-  add("scenarios", "BundledScenarios", "The model of each bundled scenario.", scenarioNames().map(scenarioMember))
+  add("scenarios", "BundledScenarios", "The model of each bundled scenario.", listScenarioNames().map(scenarioMember))
   add(
     "settings",
     "RealSettings",
@@ -56,21 +56,21 @@ function settingMembers({ name, config, knownSettings = [] }: System): readonly 
   const modelled = knownSettings.filter(({ is }) => is !== undefined)
   // A topic takes `min.insync.replicas` too, as another spelling of its own key.
   const perTopic = modelled
-    .filter((setting) => plain(setting.is ?? "") === plain(`${topicSection}.${setting.name}`))
+    .filter((setting) => normaliseName(setting.is ?? "") === normaliseName(`${topicSection}.${setting.name}`))
     .map((setting) => ({ ...setting, in: topicSection }))
-  return [...groupedBy([...modelled, ...perTopic], (setting) => setting.in)].flatMap(([section, settings]) =>
+  return [...groupBy([...modelled, ...perTopic], (setting) => setting.in)].flatMap(([section, settings]) =>
     block(`"${name}.${section}":`, [...new Set(settings.map((setting) => settingMember(setting, shape)))]),
   )
 }
 
-function settingMember({ name, is = "", values, gather }: KnownSetting, shape: Shape): string {
+function settingMember({ name, is = "", values, gather }: KnownSetting, shape: SchemaShape): string {
   if (gather !== undefined) return `[key: \`${name.replace("#", `\${number}`)}\`]: string | number`
   const types =
     values === undefined ? shapesAt(shape, is.split(".")).flatMap(typesOfShape) : Object.keys(values).map(typeOfWord)
   return `"${name}"?: ${union(types)}`
 }
 
-function typesOfShape({ type = "unknown", enum: words, items = {} }: Shape): readonly string[] {
+function typesOfShape({ type = "unknown", enum: words, items = {} }: SchemaShape): readonly string[] {
   if (words !== undefined) return words.map((word) => JSON.stringify(word))
   if (type === "array") return [...typesOfShape(items), `readonly (${union(typesOfShape(items))})[]`]
   return [type === "integer" ? "number" : type]
@@ -90,7 +90,7 @@ function choiceMembers(system: System): readonly string[] {
       choices: typeof choices === "function" ? [...choices(model.initial)] : choices,
     })),
   )
-  return [...groupedBy(actions, ({ name }) => name)]
+  return [...groupBy(actions, ({ name }) => name)]
     .map(([name, variants]) => `${name}: ${typeOfValues(variants.flatMap(({ choices }) => choices))}`)
     .sort()
 }

@@ -1,8 +1,8 @@
-import type { Host } from "../commands/check/host.ts"
-import { printable } from "../support/printable.ts"
+import type { CheckHost } from "../commands/check/host.ts"
+import { escapeControlCharacters } from "../support/printable.ts"
 
 /** Everything that a command uses of the outside world; tests have their own. */
-export interface Io extends Host {
+export interface Io extends CheckHost {
   /** One line for stdout: results. */
   readonly out: (line: string) => void
   /** The exit code will not change any more. Ends the program if nobody reads its results. */
@@ -39,7 +39,8 @@ export function paintFor({ hasColour, seal = "" }: Pick<Io, "hasColour" | "seal"
 export function harmless(io: Io): Io {
   const seal = [1, 2, 3].map(() => `;${Math.floor(Math.random() * 10_000)}`).join("")
   const own = new RegExp(String.raw`\\u001b(\[\d+)${seal}m`, "g")
-  const clean = (text: string): string => text.replaceAll(/[^\n\t]+/g, printable).replaceAll(own, "\u001b$1m")
+  const clean = (text: string): string =>
+    text.replaceAll(/[^\n\t]+/g, escapeControlCharacters).replaceAll(own, "\u001b$1m")
   const [out, err, status] = [io.out, io.err, io.status].map((print) => (line: string) => print(clean(line)))
   // The width is a getter, because a terminal can change it.
   return Object.assign(Object.defineProperties({} as Io, Object.getOwnPropertyDescriptors(io)), {

@@ -1,6 +1,6 @@
 import type { System } from "../formats/spec/system.ts"
 import { QuorateError } from "../support/errors.ts"
-import { suggestion } from "../support/nearest.ts"
+import { formatSuggestion } from "../support/nearest.ts"
 import { packageRoot } from "../support/package-root.ts"
 import { version } from "../support/version.ts"
 import { bugs } from "./bugs/command.ts"
@@ -93,7 +93,7 @@ function dispatch(argv: readonly string[], context: Context): Exit {
   }
   const run = first === "help" ? help : commands.get(first)?.run
   if (run !== undefined) return run(rest, context)
-  const valid = suggestion(first, [...commands.keys(), "help"])
+  const valid = formatSuggestion(first, [...commands.keys(), "help"])
   throw new QuorateError("USAGE", `expected a command, found ${first}${valid}`)
 }
 
@@ -101,6 +101,6 @@ function help([command]: readonly string[], context: Context): number {
   if (command === undefined) return context.help(mainHelp)
   const text = commands.get(command)?.help
   if (text !== undefined) return context.help(text)
-  const valid = suggestion(command, commands.keys())
+  const valid = formatSuggestion(command, commands.keys())
   throw new QuorateError("USAGE", `help: expected a command, found ${command}${valid}`)
 }

@@ -1,4 +1,4 @@
-import { commandLine } from "../support/command-line.ts"
+import { formatCommandLine } from "../support/command-line.ts"
 import { isOutOfMemory, QuorateError } from "../support/errors.ts"
 import type { Context } from "./context.ts"
 import { type Exit, errorExitCodes, exitBug } from "./exit.ts"
@@ -65,7 +65,7 @@ function mistakeOrBug(error: unknown, argv: readonly string[], name: string | un
   }
   const lines = [
     `quorate has a bug: ${message.replace(/^this is a bug in quorate: /, "")}`,
-    `Please report it with this command line: ${commandLine(io.program, ...argv)}`,
+    `Please report it with this command line: ${formatCommandLine(io.program, ...argv)}`,
     ...(stack.length > 0
       ? stack
       : ["Run it again with --verbose or QUORATE_DEBUG=1 to see where it happened, and add that to the report."]),

@@ -1,7 +1,7 @@
 import { type MessagePort, parentPort } from "node:worker_threads"
 import { systems } from "../../properties/systems.ts"
-import { neverReached } from "../commands/check/goal.ts"
-import type { Plan } from "../commands/check/mixed/plan.ts"
+import { negateGoal } from "../commands/check/goal.ts"
+import type { SearchPlan } from "../commands/check/mixed/plan.ts"
 import { newSubjects } from "../commands/check/mixed/subjects.ts"
 import { type JobOrder, newWorker } from "../commands/check/mixed/work.ts"
 import type { RunsTask, SearchTask, SystemReference } from "../commands/check/threads/jobs.ts"
@@ -41,13 +41,13 @@ async function doTask(task: SearchTask | RunsTask): Promise<void> {
   const named = task.properties.flatMap((wanted) => allProperties.filter(({ name }) => name === wanted))
   const properties = withAllowedLosses(model, named, task.allowedLosses ?? {})
   if ("runs" in task) {
-    const judged = task.goal === undefined ? properties : [neverReached({ system, allProperties }, task.goal)]
+    const judged = task.goal === undefined ? properties : [negateGoal({ system, allProperties }, task.goal)]
     joinRuns(model, judged, task.runs, (tally) => task.tallies.postMessage(tally))
   } else joinSearch(model, properties, { symmetry: task.symmetry, verify: task.verify, heap }, task.memory, task.thread)
 }
 
 /** Does the jobs that arrive at a port. The first thread does a job that fails here in its turn, and reports the error. */
-function doJobs(plan: Plan, jobs: MessagePort): void {
+function doJobs(plan: SearchPlan, jobs: MessagePort): void {
   const work = newWorker(plan, {
     subjects: newSubjects(plan),
     knownDefects: plan.knownDefects,

@@ -1,5 +1,5 @@
-import { frozen } from "../engine/data.ts"
-import { isEnabled, stepsOf, take } from "../engine/walk.ts"
+import { deepFreeze } from "../engine/data.ts"
+import { isEnabled, listSteps, take } from "../engine/walk.ts"
 import { type BrokerId, brokerProcess } from "../model/broker/index.ts"
 import { controllerProcess } from "../model/kraft/names.ts"
 import { type ProcessName, splitLink } from "../model/network/state.ts"
@@ -19,7 +19,7 @@ export function applyEvent(
   const definition = model.actions.find(({ name }) => name === action)
   invariant(definition, `no action ${action}`)
   const { state } = situation
-  for (const step of stepsOf(definition, state)) {
+  for (const step of listSteps(definition, state)) {
     const choice = step.choice as Readonly<Record<string, unknown>>
     if (Object.entries(wanted).every(([key, value]) => choice[key] === value) && isEnabled(state, step))
       return { ...situation, state: take(state, step), trail: { from: state, steps: [step], before: situation.trail } }
@@ -34,7 +34,7 @@ export function withCuts(situation: DriverState, isCut: (a: ProcessName, b: Proc
     const { from, to } = splitLink(link)
     return [link, works && !isCut(from, to) && !isCut(to, from)]
   })
-  return { ...situation, state: frozen({ ...state, links: Object.fromEntries(links) }) }
+  return { ...situation, state: deepFreeze({ ...state, links: Object.fromEntries(links) }) }
 }
 
 /** Brokers and ZooKeeper servers fail in the same moment. The cluster has not noticed it yet. */

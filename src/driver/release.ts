@@ -1,7 +1,7 @@
 import { systems } from "../../properties/systems.ts"
 import { isSwitchedOff } from "../formats/spec/optional-part.ts"
-import { type Override, override } from "../formats/spec/overrides.ts"
-import { type Named, profileFor } from "../formats/spec/profiles.ts"
+import { applyOverrides, type Override } from "../formats/spec/overrides.ts"
+import { type ResolvedProfile, resolveProfile } from "../formats/spec/profiles.ts"
 import type { System } from "../formats/spec/system.ts"
 import { cached } from "../support/collections.ts"
 import { invariant } from "../support/errors.ts"
@@ -22,11 +22,13 @@ export function findBuiltInSystem(name: SystemName): System {
   return system
 }
 
-const profiles = new Map<string, Named | string>()
+const profiles = new Map<string, ResolvedProfile | string>()
 
 /** The profile of a release, or why there is none. */
-export const findReleaseProfile = (system: SystemName, release: string): Named | string =>
-  cached(profiles, `${system} ${release}`, () => profileFor(packageRoot, release, findBuiltInSystem(system), systems))
+export const findReleaseProfile = (system: SystemName, release: string): ResolvedProfile | string =>
+  cached(profiles, `${system} ${release}`, () =>
+    resolveProfile(packageRoot, release, findBuiltInSystem(system), systems),
+  )
 
 function readProfileOverrides(system: SystemName, name: string | undefined): readonly Override[] {
   if (name === undefined) return []
@@ -53,5 +55,5 @@ export function withReleaseRules<C>(
   const ofKafka = readProfileOverrides(system, profiles.kafka).filter(
     (rule) => !isUnclean(rule) && !isSwitchedOff(findBuiltInSystem(system), config, rule.path),
   )
-  return override(findBuiltInSystem(system), config, [...ofKafka, ...ofEnsemble]) as C
+  return applyOverrides(findBuiltInSystem(system), config, [...ofKafka, ...ofEnsemble]) as C
 }

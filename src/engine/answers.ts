@@ -6,26 +6,26 @@ import type { Action, Visible } from "./model.ts"
 import type { Where } from "./property.ts"
 
 /** Whether an action can happen with a choice. Fails where its guard returns anything but true or false. */
-export function allows<S>(action: Action<S>, state: Visible<S>, choice: unknown): boolean {
-  return trueOrFalse("guard", action.guard(state, choice))
+export function runGuard<S>(action: Action<S>, state: Visible<S>, choice: unknown): boolean {
+  return expectBoolean("guard", action.guard(state, choice))
 }
 
 /** Checks what a guard, a goal or `isEnd` returned; a forgotten `return` would pass for false, and a promise for true. */
-export function trueOrFalse(name: string, answer: unknown): boolean {
-  if (answer === true || answer === false) return answer
-  throw new TypeError(`${name} returned ${described(answer)}; it must return true or false`)
+export function expectBoolean(name: string, returned: unknown): boolean {
+  if (returned === true || returned === false) return returned
+  throw new TypeError(`${name} returned ${describeValue(returned)}; it must return true or false`)
 }
 
 /** Checks what a property's `broken` returned. */
-export function whereOrNull(answer: Where | null): Where | null {
-  if (answer === null || isPlainRecord(answer)) return answer
+export function expectWhereOrNull(returned: Where | null): Where | null {
+  if (returned === null || isPlainRecord(returned)) return returned
   throw new TypeError(
-    `broken returned ${described(answer)}; return null if the property holds, or an object that locates the violation, such as { broker: 1 }`,
+    `broken returned ${describeValue(returned)}; return null if the property holds, or an object that locates the violation, such as { broker: 1 }`,
   )
 }
 
 /** A value in a few words, for messages. */
-export function described(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (typeof value === "function") return "a function"
   if (!isObject(value)) return typeof value === "string" ? JSON.stringify(value) : String(value)
   if (Array.isArray(value)) return "an array"
@@ -45,10 +45,10 @@ type DraftOf<S> = Parameters<Action<S>["effect"]>[0]
 export function runEffect<S extends object>(action: Action<S>, draft: DraftOf<S>, choice: unknown): boolean {
   assignment.last = undefined
   const result: unknown = action.effect(draft, choice)
-  return isObject(result) && result !== draft && takeOver(draft, result)
+  return isObject(result) && result !== draft && adoptReturnedState(draft, result)
 }
 
-function takeOver(draft: object, result: object): boolean {
+function adoptReturnedState(draft: object, result: object): boolean {
   if (result === assignment.last || backingOf(result) !== undefined) return false
   if (isPromise(result)) {
     ignoreFailure(result)

@@ -8,23 +8,23 @@ const affordableModels = new WeakMap<object, unknown>()
  * The model as the engines run it: without the actions whose budget is 0 from the start. So a model may hold many rare
  * faults, which cost nothing until a scenario allows them.
  */
-export function affordable<S extends object>(model: Model<S>): Model<S> {
+export function withoutUnbudgetedActions<S extends object>(model: Model<S>): Model<S> {
   const known = affordableModels.get(model) as Model<S> | undefined
   if (known !== undefined) return known
-  const leftOut = withoutBudget(model)
+  const leftOut = listUnbudgetedActions(model)
   const kept = model.actions.filter((one) => !leftOut.includes(one))
-  const made = leftOut.length === 0 ? model : { ...model, actions: [...kept, budgetWatch(leftOut)] }
+  const made = leftOut.length === 0 ? model : { ...model, actions: [...kept, newBudgetSentinel(leftOut)] }
   affordableModels.set(model, made)
   return made
 }
 
-function withoutBudget<S extends object>(model: Model<S>): readonly Action<S>[] {
+function listUnbudgetedActions<S extends object>(model: Model<S>): readonly Action<S>[] {
   const initial = initialState(model)
   return model.actions.filter((one) => isOutOfBudget(one, initial))
 }
 
 /** Stands for the actions that were left out, and is never possible. It fails where a step has given one of them a budget. */
-function budgetWatch<S>(leftOut: readonly Action<S>[]): Action<S> {
+function newBudgetSentinel<S>(leftOut: readonly Action<S>[]): Action<S> {
   const budgets = [...new Set(leftOut.flatMap(({ spends }) => spends ?? []))]
   return action<S>("(without a budget)", {
     kind: "fault",
@@ -38,13 +38,13 @@ function budgetWatch<S>(leftOut: readonly Action<S>[]): Action<S> {
 }
 
 /** What a report says about all actions of a model, given how often those with a budget ran, and which were never possible. */
-export function actionCoverage<S extends object>(
+export function reportActionCoverage<S extends object>(
   model: Model<S>,
   timesOf: (name: string) => number,
   isNeverEnabled: (name: string) => boolean,
 ): Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget"> {
   const names = model.actions.map(({ name }) => name)
-  const leftOut = withoutBudget(model).map(({ name }) => name)
+  const leftOut = listUnbudgetedActions(model).map(({ name }) => name)
   return {
     actions: Object.fromEntries(names.map((name) => [name, timesOf(name)])),
     neverEnabled: names.filter((name) => leftOut.includes(name) || isNeverEnabled(name)),

@@ -24,17 +24,17 @@ export function checkOptions({ seed = 0, path = "", strategy = strategies[0], ..
   for (const [name, minimum] of Object.entries(least)) {
     const value = numbers[name as keyof typeof least]
     if (value === undefined || value === Number.POSITIVE_INFINITY || isWhole(value, minimum)) continue
-    throw refused(name, `a whole number, ${minimum} or more`, value)
+    throw optionError(name, `a whole number, ${minimum} or more`, value)
   }
   if (!isWhole(seed, seedRange.least, seedRange.most))
-    throw refused("seed", `a whole number from ${seedRange.least} to ${seedRange.most}`, seed)
+    throw optionError("seed", `a whole number from ${seedRange.least} to ${seedRange.most}`, seed)
   if (typeof path !== "string" || !/^(\d+(:\d+)*)?$/.test(path))
-    throw refused("path", "the path of a violation, such as 12:0:0", path)
-  if (!strategies.some((one) => one === strategy)) throw refused("strategy", strategies.join(", "), strategy)
+    throw optionError("path", "the path of a violation, such as 12:0:0", path)
+  if (!strategies.some((one) => one === strategy)) throw optionError("strategy", strategies.join(", "), strategy)
 }
 
 const isWhole = (value: unknown, from: number, to = Number.POSITIVE_INFINITY): boolean =>
   typeof value === "number" && Number.isInteger(value) && value >= from && value <= to
 
-const refused = (name: string, expected: string, found: unknown): QuorateError =>
+const optionError = (name: string, expected: string, found: unknown): QuorateError =>
   new QuorateError("USAGE", `option ${name}: expected ${expected}, found ${String(found)}`)

@@ -1,14 +1,14 @@
 import { cached } from "../support/collections.ts"
-import { notARecord, notData, wrongKeys } from "./check-model.ts"
-import { isPlainRecord, newIntern } from "./intern.ts"
+import { notARecordError, notDataError, wrongKeysError } from "./check-model.ts"
+import { isPlainRecord, newValueInterner } from "./intern.ts"
 import { componentsOf, type Model } from "./model.ts"
 
 /** The numbers of a state's components, by slot. 0, or nothing at the end, where the state does not have the component. */
-export type Row = readonly number[]
+export type StateRow = readonly number[]
 
 /** Turns states into rows of numbers. Two rows of the same interner are equal exactly when the states are. */
-export interface Interner<S> {
-  row(state: S): Row
+export interface StateInterner<S> {
+  row(state: S): StateRow
   /** The name of each slot (`brokers.1`), in the order in which components were first seen. */
   readonly slots: readonly string[]
 }
@@ -30,7 +30,9 @@ interface Column {
  * Makes an interner for the states of one model. A component gets its slot when it is first seen, so entries of an `each`
  * record may come and go. Fails with BAD_MODEL on data that is not plain JSON, and names the component.
  */
-export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "initial" | "components">): Interner<S> {
+export function newInterner<S extends object>(
+  model: Pick<Model<S>, "name" | "initial" | "components">,
+): StateInterner<S> {
   const { name } = model
   const components = componentsOf(model)
   const columns = (Object.keys(components) as (keyof S & string)[]).map((key): Column & { key: keyof S } => ({
@@ -39,13 +41,13 @@ export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "in
     slotOf: new Map(),
     known: new WeakMap(),
   }))
-  const { idOf } = newIntern()
+  const { idOf } = newValueInterner()
   const slots: string[] = []
 
   function entry({ key, slotOf }: Column, part: string, value: unknown): Entry {
     const component = part === "" ? key : `${key}.${part}`
     const id = idOf(value)
-    if (id === 0) throw notData(name, value, component)
+    if (id === 0) throw notDataError(name, value, component)
     let slot = slotOf.get(part)
     if (slot === undefined) {
       slot = slots.length
@@ -57,7 +59,7 @@ export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "in
 
   function entries(column: Column, value: unknown): readonly Entry[] {
     if (column.split === "one") return [entry(column, "", value)]
-    if (!isPlainRecord(value)) throw notARecord(name, column.key, column.split)
+    if (!isPlainRecord(value)) throw notARecordError(name, column.key, column.split)
     return Object.keys(value).map((part) => entry(column, part, value[part]))
   }
 
@@ -67,8 +69,8 @@ export function newInterner<S extends object>(model: Pick<Model<S>, "name" | "in
     return cached(column.known, value, () => entries(column, value))
   }
 
-  function row(state: S): Row {
-    if (Object.keys(state).length !== columns.length) throw wrongKeys(name, Object.keys(components), state)
+  function row(state: S): StateRow {
+    if (Object.keys(state).length !== columns.length) throw wrongKeysError(name, Object.keys(components), state)
     const ids: number[] = new Array(slots.length).fill(0)
     for (const column of columns) for (const found of remembered(column, state[column.key])) put(ids, found)
     return ids
@@ -84,9 +86,9 @@ function put(ids: number[], { slot, id }: Entry): void {
 }
 
 /** A key that is the same for two rows exactly when they are equal. Slots that are added later do not change it. */
-export function rowKey(row: Row): string {
+export function rowKey(row: StateRow): string {
   let key = ""
-  for (let slot = 0, length = used(row); slot < length; slot += 1) {
+  for (let slot = 0, length = usedLength(row); slot < length; slot += 1) {
     const id = row[slot] as number
     key += String.fromCharCode(id & 0xffff, id >>> 16)
   }
@@ -94,10 +96,10 @@ export function rowKey(row: Row): string {
 }
 
 /** A 53-bit hash. Different rows may have the same one. */
-export function rowHash(row: Row): number {
+export function hashRow(row: StateRow): number {
   let low = 0xdeadbeef
   let high = 0x41c6ce57
-  for (let slot = 0, length = used(row); slot < length; slot += 1) {
+  for (let slot = 0, length = usedLength(row); slot < length; slot += 1) {
     const id = row[slot] as number
     low = Math.imul(low ^ id, 0x9e3779b1)
     high = Math.imul(high ^ id, 0x5f356495)
@@ -109,7 +111,7 @@ export function rowHash(row: Row): number {
   return (high & 0x1fffff) * 0x100000000 + (low >>> 0)
 }
 
-function used(row: Row): number {
+function usedLength(row: StateRow): number {
   let length = row.length
   while (length > 0 && row[length - 1] === 0) length -= 1
   return length

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { frozen, sameData } from "./data.ts"
+import { deepFreeze, sameData } from "./data.ts"
 
 test("freezing goes through objects that were frozen before", () => {
   const data = Object.freeze({ list: [Object.freeze({ inner: { log: [1] } })] })
-  frozen(data)
+  deepFreeze(data)
   expect([data.list, data.list[0]?.inner, data.list[0]?.inner.log].every(Object.isFrozen)).toBe(true)
 })
 
@@ -13,14 +13,14 @@ test("freezing ends where parts are shared or contain themselves", () => {
   const round: { self?: object; list: object[] } = { list: [shared] }
   round.self = round
   round.list.push(round)
-  frozen(round)
+  deepFreeze(round)
   expect([round, round.list, shared].every(Object.isFrozen)).toBe(true)
 })
 
 test("freezing leaves alone what is no plain data", () => {
   const bytes = new Uint8Array(2)
   const names = new Map([["a", 1]])
-  expect(frozen({ bytes, names })).toEqual({ bytes, names })
+  expect(deepFreeze({ bytes, names })).toEqual({ bytes, names })
   expect([bytes, names].some(Object.isFrozen)).toBe(false)
 })
 

@@ -5,23 +5,23 @@ import { isPlainRecord } from "./intern.ts"
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
 /** Objects that are frozen with all their parts. */
-const frozenThrough = new WeakSet<object>()
+const deeplyFrozen = new WeakSet<object>()
 
 /**
  * Freezes plain data with all its parts, also the parts of objects that were frozen before. Other objects are left as they
  * are: a state that holds one is rejected, and typed arrays cannot be frozen.
  */
-export function frozen<T>(data: T): T {
-  if (isObject(data) && !frozenThrough.has(data)) freezeParts(data)
+export function deepFreeze<T>(data: T): T {
+  if (isObject(data) && !deeplyFrozen.has(data)) freezeParts(data)
   return data
 }
 
 function freezeParts(data: object): void {
   if (isView(data))
     throw new TypeError("a record of the state that splits into components cannot be kept; use its name, or copy it")
-  frozenThrough.add(data)
+  deeplyFrozen.add(data)
   if (!Array.isArray(data) && !isPlainRecord(data)) return
-  for (const part of Object.values(data)) frozen(part)
+  for (const part of Object.values(data)) deepFreeze(part)
   Object.freeze(data)
 }
 
@@ -47,7 +47,7 @@ function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
 }
 
 /** Plain JSON data as one line with sorted keys, so that equal data has equal text. */
-export function dataText(value: unknown): string {
+export function toCanonicalJson(value: unknown): string {
   if (isPlainRecord(value) && isFlatAndSorted(value)) return JSON.stringify(value)
   return JSON.stringify(value, (_key, part: unknown) =>
     isPlainRecord(part) ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))) : part,

@@ -1,5 +1,5 @@
 /** A system that the fair schedule runs. `T` is a step. */
-export interface Scheduled<T> {
+export interface ScheduledSystem<T> {
   /**
    * The possible steps, in the order of actions and choices. The list may end early, once it has a step that `isNew` and more
    * than `idle` steps.
@@ -14,7 +14,7 @@ export interface Scheduled<T> {
 }
 
 /** The steps that changed the state, and why the run ended. */
-export interface FairRun<T> {
+export interface ScheduledRun<T> {
   readonly steps: readonly T[]
   readonly end: "settled" | "done" | "stepsMax"
 }
@@ -24,7 +24,7 @@ export interface FairRun<T> {
  * one that last ran longest ago runs next. Steps that never ran come first, in the order of actions. So every step that stays
  * possible, or is possible again and again, runs in the end.
  */
-export function runSchedule<T>(system: Scheduled<T>, stepsMax: number): FairRun<T> {
+export function runSchedule<T>(system: ScheduledSystem<T>, stepsMax: number): ScheduledRun<T> {
   const takenAt = new Map<unknown, number>()
   const timeOf = (step: T): number => takenAt.get(system.keyOf(step)) ?? 0
   const isNew = (step: T): boolean => timeOf(step) === 0
@@ -35,7 +35,7 @@ export function runSchedule<T>(system: Scheduled<T>, stepsMax: number): FairRun<
     if (system.isDone?.() === true) return { steps, end: "done" }
     const possible = system.possible(isNew, idle)
     if (idle >= possible.length) return { steps, end: "settled" }
-    const step = longestAgo(possible, timeOf)
+    const step = pickLeastRecent(possible, timeOf)
     takenAt.set(system.keyOf(step), now)
     if (system.take(step)) {
       steps.push(step)
@@ -46,7 +46,7 @@ export function runSchedule<T>(system: Scheduled<T>, stepsMax: number): FairRun<
 }
 
 /** The step that last ran longest ago, and the first one of several. `takenAt` returns 0 for steps that never ran. */
-function longestAgo<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
+function pickLeastRecent<T>(enabled: ArrayLike<T>, takenAt: (one: T) => number): T {
   let oldest = enabled[0] as T
   let oldestAt = Number.POSITIVE_INFINITY
   for (let index = 0; index < enabled.length; index += 1) {

@@ -1,16 +1,16 @@
-import type { Judge } from "./judge.ts"
+import type { PropertyChecker } from "./judge.ts"
 import type { Model, Step } from "./model.ts"
 import type { Violation } from "./report.ts"
-import { violationOf } from "./violation.ts"
+import { createViolation } from "./violation.ts"
 import { findStep, initialState, take } from "./walk.ts"
 
 /**
  * The first of some possible steps that violates a property about states or steps. A run that does not heal may have done so on
  * the way, and then that is what a reader must learn: two leaders, and not that nobody leads in the end.
  */
-export function firstUnsafe<S extends object>(
+export function findSafetyViolation<S extends object>(
   model: Model<S>,
-  judge: Judge<S>,
+  checker: PropertyChecker<S>,
   steps: readonly Step[],
 ): Violation | undefined {
   let state = initialState(model)
@@ -19,8 +19,8 @@ export function firstUnsafe<S extends object>(
     const step = findStep(model, state, written)
     if (step === undefined) break
     state = take(before, step)
-    const broken = judge.ofStep(before, state, step)
-    if (broken !== null) return violationOf(broken, steps.slice(0, index + 1), { shortest: null })
+    const broken = checker.ofStep(before, state, step)
+    if (broken !== null) return createViolation(broken, steps.slice(0, index + 1), { shortest: null })
   }
   return undefined
 }

@@ -1,6 +1,6 @@
 const viewKey = Symbol("view")
 
-/** Whether this is a record from `getterRecord`. Its values change, although it is frozen. */
+/** Whether this is a record from `newGetterRecord`. Its values change, although it is frozen. */
 export const isView = (value: object): boolean => viewKey in value
 
 /**
@@ -9,7 +9,7 @@ export const isView = (value: object): boolean => viewKey in value
  * V8 keeps getters in the shape of an object. If two objects begin with the same shape and then get different getters, the
  * second becomes a slow dictionary. So each record begins with the symbol of its owner.
  */
-export function getterRecord(
+export function newGetterRecord(
   owner: symbol,
   names: readonly string[],
   getters: readonly (() => unknown)[],

@@ -1,11 +1,11 @@
-import { dataText, sameData } from "./data.ts"
+import { sameData, toCanonicalJson } from "./data.ts"
 import { runSchedule } from "./fair-schedule.ts"
 import type { Action, ActionKind, EnabledStep, Model } from "./model.ts"
 import type { AfterHealing } from "./property.ts"
-import { enabledOf, take } from "./walk.ts"
+import { listEnabledSteps, take } from "./walk.ts"
 
 /** The result of healing: the last state, and the steps that led there. */
-export interface Healed<S> {
+export interface HealingResult<S> {
   readonly state: S
   readonly steps: readonly EnabledStep<S>[]
   /** False where the limit on steps ended it early. */
@@ -20,8 +20,8 @@ export function heal<S extends object>(
   model: Model<S>,
   from: S,
   stepsMax: number,
-  ending: Ending = withHealing,
-): Healed<S> {
+  ending: HealingMode = withHealing,
+): HealingResult<S> {
   return runFairly(model.actions.filter(isFairIn(ending)), from, stepsMax)
 }
 
@@ -37,11 +37,11 @@ export function runFairly<S extends object>(
   from: S,
   stepsMax: number,
   { mayRun, until }: FairRunLimits<S> = {},
-): Healed<S> {
+): HealingResult<S> {
   let state = from
   const { steps, end } = runSchedule<EnabledStep<S>>(
     {
-      possible: (isNew, idle) => enabledUntilNew(actions, state, isNew, idle, mayRun),
+      possible: (isNew, idle) => listEnabledUntilNew(actions, state, isNew, idle, mayRun),
       keyOf: identity,
       take(step) {
         const before = state
@@ -52,14 +52,18 @@ export function runFairly<S extends object>(
     },
     stepsMax,
   )
-  return { state, steps, settled: end === "stepsMax" ? enabledOf(actions, state).length === 0 : end === "settled" }
+  return {
+    state,
+    steps,
+    settled: end === "stepsMax" ? listEnabledSteps(actions, state).length === 0 : end === "settled",
+  }
 }
 
 /**
  * Lists the enabled steps, but stops once it has more than `idle` of them and one that never ran. The schedule takes that step
  * next anyway, so the remaining guards need not run.
  */
-function enabledUntilNew<S>(
+function listEnabledUntilNew<S>(
   actions: readonly Action<S>[],
   state: S,
   isNew: (step: EnabledStep<S>) => boolean,
@@ -69,7 +73,7 @@ function enabledUntilNew<S>(
   const enabled: EnabledStep<S>[] = []
   let hasNew = false
   for (const action of actions) {
-    const all = enabledOf([action], state)
+    const all = listEnabledSteps([action], state)
     const some = mayRun === undefined ? all : all.filter((step) => mayRun(step, state))
     enabled.push(...some)
     hasNew ||= some.some(isNew)
@@ -79,17 +83,17 @@ function enabledUntilNew<S>(
 }
 
 /** What happens once no more faults come: by default everything heals. The opposite is that the faults stay. */
-export type Ending = Pick<AfterHealing<never>, "faultsStay">
+export type HealingMode = Pick<AfterHealing<never>, "faultsStay">
 
-const withHealing: Ending = {}
+const withHealing: HealingMode = {}
 
 /** Selects the actions that still run after faults and workload have stopped. */
 export const isFairIn =
-  ({ faultsStay }: Ending) =>
+  ({ faultsStay }: HealingMode) =>
   ({ kind }: { readonly kind: ActionKind }): boolean =>
     kind === "protocol" || (kind === "healing" && faultsStay !== true)
 
 /** Choices that depend on the state are new objects in each state, so their steps are compared by text. */
 function identity<S>(step: EnabledStep<S>): unknown {
-  return typeof step.definition.choices === "function" ? `${step.action} ${dataText(step.choice)}` : step
+  return typeof step.definition.choices === "function" ? `${step.action} ${toCanonicalJson(step.choice)}` : step
 }

@@ -1,6 +1,6 @@
 /** Gives each distinct value of plain JSON data a small number, from 1. Equal values get the same number. */
-export interface Intern {
-  /** Returns 0 where the value is not plain JSON data. `notPlain` says why. */
+export interface ValueInterner {
+  /** Returns 0 where the value is not plain JSON data. `explainNotPlain` says why. */
   idOf(value: unknown): number
 }
 
@@ -8,7 +8,7 @@ export interface Intern {
  * The order of keys does not matter, and the order of array items does. Parts get their numbers before the whole. The numbers
  * of frozen objects are remembered by identity, so in the next state only the changed parts are compared.
  */
-export function newIntern(): Intern {
+export function newValueInterner(): ValueInterner {
   const byText = new Map<string, number>()
   const byObject = new WeakMap<object, number>()
 
@@ -35,7 +35,7 @@ export function newIntern(): Intern {
 
   /** The text of a part of a value: a primitive itself, and the number of an object. Empty where it is not plain data. */
   function textOf(value: unknown): string {
-    if (typeof value === "string") return quoted(value)
+    if (typeof value === "string") return prefixLength(value)
     if (typeof value === "number") return Number.isFinite(value) ? `${value}` : ""
     if (typeof value === "boolean" || value === null) return `${value}`
     if (typeof value !== "object") return ""
@@ -59,7 +59,7 @@ export function newIntern(): Intern {
     for (const key of Object.keys(record).sort()) {
       const part = textOf(record[key])
       if (part === "") return ""
-      text += `${quoted(key)}${part},`
+      text += `${prefixLength(key)}${part},`
     }
     return `${text}}`
   }
@@ -68,7 +68,7 @@ export function newIntern(): Intern {
 }
 
 /** The length says where a string ends, which is quicker than to escape it. */
-const quoted = (text: string): string => `${text.length}"${text}`
+const prefixLength = (text: string): string => `${text.length}"${text}`
 
 /** Whether this is a plain object, and not an array, a Map, a Date or an instance of a class. */
 export function isPlainRecord(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -79,7 +79,7 @@ export function isPlainRecord(value: unknown): value is Readonly<Record<string, 
 }
 
 /** Where and why a value is not plain JSON data (`brokers.1.log.0 is undefined`), or null where it is. */
-export function notPlain(value: unknown, at: string): string | null {
+export function explainNotPlain(value: unknown, at: string): string | null {
   if (value === null || typeof value === "string" || typeof value === "boolean") return null
   if (typeof value === "number") return Number.isFinite(value) ? null : `${at} is ${value}`
   if (typeof value !== "object") return `${at} is ${value === undefined ? "undefined" : `a ${typeof value}`}`
@@ -89,7 +89,7 @@ export function notPlain(value: unknown, at: string): string | null {
     ? value.entries()
     : Object.entries(value)
   for (const [key, part] of entries) {
-    const found = notPlain(part, `${at}.${key}`)
+    const found = explainNotPlain(part, `${at}.${key}`)
     if (found !== null) return found
   }
   return null

@@ -1,4 +1,4 @@
-import { getterRecord } from "./getter-record.ts"
+import { newGetterRecord } from "./getter-record.ts"
 
 /** The keys of a state that a function read, each with its value. */
 export type KeysRead = readonly (readonly [key: PropertyKey, value: unknown])[]
@@ -18,7 +18,7 @@ export function newKeyView<S extends object>(keys: readonly (keyof S & string)[]
     read.push([key, value])
     return value
   })
-  const view = getterRecord(Symbol("state"), keys, getters) as S
+  const view = newGetterRecord(Symbol("state"), keys, getters) as S
   return {
     run(state, ask) {
       current = state

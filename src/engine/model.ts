@@ -61,7 +61,7 @@ export function action<S, C>(name: string, definition: ActionDefinition<S, C>): 
 export function action<S>(name: string, definition: Omit<ActionDefinition<S, NoChoice>, "choices">): Action<S>
 export function action<S>(name: string, definition: Partial<ActionDefinition<S, unknown>>): Action<S> {
   const plain = { ...(definition as ActionDefinition<S, unknown>), choices: definition.choices ?? [noChoice], name }
-  return plain.spends === undefined ? plain : spending(plain, plain.spends)
+  return plain.spends === undefined ? plain : withBudget(plain, plain.spends)
 }
 
 type Budgeted = { readonly budgets?: Record<string, number> }
@@ -80,7 +80,7 @@ export const hasChoices = <S>({ choices }: Action<S>): boolean => typeof choices
 export const canSpend = <S extends object>({ actions }: Model<S>, budget: string): boolean =>
   actions.some((one) => one.spends === budget && hasChoices(one))
 
-const spending = <S>(plain: Action<S>, budget: string): Action<S> => ({
+const withBudget = <S>(plain: Action<S>, budget: string): Action<S> => ({
   ...plain,
   guard: (state, choice) => budgetLeft(state, budget) > 0 && plain.guard(state, choice),
   effect(draft, choice) {

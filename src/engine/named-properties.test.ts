@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { propertiesNamed, withWholes } from "./named-properties.ts"
+import { propertiesNamed, withParentProperties } from "./named-properties.ts"
 import { type AfterHealing, afterHealing, always } from "./property.ts"
 
 const partOf = { name: "small", says: "The number is small" }
 const below = (limit: number) =>
   afterHealing<number>({ name: `below-${limit}`, says: "", partOf, broken: (n) => (n < limit ? null : { limit }) })
-const all = withWholes([below(9), always<number>({ name: "other", says: "", broken: () => null }), below(5)])
+const all = withParentProperties([below(9), always<number>({ name: "other", says: "", broken: () => null }), below(5)])
 
 test.each([
   [["small"], ["below-9", "below-5"]],

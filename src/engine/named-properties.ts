@@ -5,9 +5,9 @@ import { type AfterHealing, afterHealing, type Property } from "./property.ts"
  * @example propertiesNamed(kafkaProperties, ["cluster-heals"])
  */
 export function propertiesNamed<S>(properties: readonly Property<S>[], names: readonly string[]): Property<S>[] {
-  const wholes = properties.flatMap((one) => wholeNameOf(one) ?? [])
+  const parents = properties.flatMap((one) => parentNameOf(one) ?? [])
   return properties.filter(
-    (one) => !wholes.includes(one.name) && names.some((name) => name === one.name || name === wholeNameOf(one)),
+    (one) => !parents.includes(one.name) && names.some((name) => name === one.name || name === parentNameOf(one)),
   )
 }
 
@@ -15,19 +15,22 @@ export function propertiesNamed<S>(properties: readonly Property<S>[], names: re
  * The properties, followed by each parent property, which reports the first violation among its parts. A trace or a bug
  * names one property, and that can be a parent.
  */
-export function withWholes<S>(properties: readonly Property<S>[]): readonly Property<S>[] {
+export function withParentProperties<S>(properties: readonly Property<S>[]): readonly Property<S>[] {
   const parts = properties.filter((one) => one.kind === "afterHealing")
-  const wholes = new Map(parts.flatMap(({ partOf }) => (partOf === undefined ? [] : [[partOf.name, partOf]])))
-  return [...properties, ...[...wholes.values()].map((whole) => joined(whole, parts))]
+  const parents = new Map(parts.flatMap(({ partOf }) => (partOf === undefined ? [] : [[partOf.name, partOf]])))
+  return [...properties, ...[...parents.values()].map((parent) => joinParts(parent, parts))]
 }
 
-export const wholeNameOf = <S>(property: Property<S>): string | undefined =>
+export const parentNameOf = <S>(property: Property<S>): string | undefined =>
   property.kind === "afterHealing" ? property.partOf?.name : undefined
 
-function joined<S>(whole: NonNullable<AfterHealing<S>["partOf"]>, all: readonly AfterHealing<S>[]): AfterHealing<S> {
-  const parts = all.filter(({ partOf }) => partOf?.name === whole.name)
+function joinParts<S>(
+  parent: NonNullable<AfterHealing<S>["partOf"]>,
+  all: readonly AfterHealing<S>[],
+): AfterHealing<S> {
+  const parts = all.filter(({ partOf }) => partOf?.name === parent.name)
   return afterHealing({
-    ...whole,
+    ...parent,
     cites: [...new Set(parts.flatMap(({ cites = [] }) => cites))],
     broken(state) {
       for (const part of parts) {

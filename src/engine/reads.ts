@@ -1,7 +1,7 @@
 import { isObject } from "./data.ts"
 
 /** A part of the state that a function read, such as `brokers.2.status`. Its value is undefined where the state lacks it. */
-export interface Read {
+export interface StateRead {
   readonly path: string
   readonly value: unknown
 }
@@ -10,7 +10,7 @@ export interface Read {
  * Runs a function on a state, and returns what it read, the last read last. A record is listed only if none of its parts was
  * read. An array of numbers or words is listed as a whole.
  */
-export function readsOf<S extends object>(state: S, run: (state: S) => unknown): readonly Read[] {
+export function recordReads<S extends object>(state: S, run: (state: S) => unknown): readonly StateRead[] {
   const reads = new Map<string, unknown>()
   const views = new Map<string, object>()
 

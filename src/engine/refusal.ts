@@ -1,9 +1,9 @@
-import { meant, nearest } from "../support/similar-names.ts"
-import { dataText } from "./data.ts"
+import { findIntendedName, listNearest } from "../support/similar-names.ts"
+import { toCanonicalJson } from "./data.ts"
 import { isPlainRecord } from "./intern.ts"
 import { type Action, isOutOfBudget, type Model, type Step } from "./model.ts"
-import { type Read, readsOf } from "./reads.ts"
-import { enabledOf, findStep, stepsOf } from "./walk.ts"
+import { recordReads, type StateRead } from "./reads.ts"
+import { findStep, listEnabledSteps, listSteps } from "./walk.ts"
 
 /** Why a step of a trace is not possible. */
 export interface Refusal {
@@ -18,7 +18,7 @@ export interface Refusal {
   /** Set where one field of the choice is unknown, is missing, or has a value that no choice has. */
   readonly field?: string
   /** What the guard read before it returned false, in order. For an action without any choice: what `choices` read. */
-  readonly reads: readonly Read[]
+  readonly reads: readonly StateRead[]
   /** The choices of the same action that are possible instead. */
   readonly possible: readonly unknown[]
   /** `possible` as a sentence. */
@@ -31,14 +31,14 @@ type Reason = Pick<Refusal, "kind" | "why"> & Partial<Pick<Refusal, "budget" | "
 const shown = { reads: 3, items: 8, characters: 80 } as const
 
 /** Explains why a model rejects a step in a state. */
-export function refusalOf<S extends object>(model: Model<S>, state: S, step: Step, index: number): Refusal {
+export function explainRefusal<S extends object>(model: Model<S>, state: S, step: Step, index: number): Refusal {
   const definition = model.actions.find(({ name }) => name === step.action)
-  const reason = definition === undefined ? unknownAction(model, step) : reasonOf(model, state, step, definition)
-  const possible = definition === undefined ? [] : enabledOf([definition], state).map(({ choice }) => choice)
+  const reason = definition === undefined ? unknownAction(model, step) : findReason(model, state, step, definition)
+  const possible = definition === undefined ? [] : listEnabledSteps([definition], state).map(({ choice }) => choice)
   const instead =
     possible.length === 0
       ? `no ${step.action} is possible there`
-      : `${step.action} is possible with ${listed(possible)}`
+      : `${step.action} is possible with ${formatValues(possible)}`
   return { index, step, reads: [], ...reason, possible, instead }
 }
 
@@ -46,72 +46,75 @@ function unknownAction<S extends object>({ actions }: Model<S>, { action }: Step
   const names = actions.map(({ name }) => name)
   return {
     kind: "unknown-action",
-    why: `no action is called ${action}; the nearest: ${nearest(action, names).join(", ")}`,
+    why: `no action is called ${action}; the nearest: ${listNearest(action, names).join(", ")}`,
   }
 }
 
-function reasonOf<S extends object>(model: Model<S>, state: S, step: Step, definition: Action<S>): Reason {
+function findReason<S extends object>(model: Model<S>, state: S, step: Step, definition: Action<S>): Reason {
   const { name, spends: budget } = definition
   if (budget !== undefined && isOutOfBudget(definition, state))
     return { kind: "not-enabled", budget, why: `${name} spends the budget ${budget}, and nothing is left of it` }
   const known = findStep(model, state, step)
   if (known === undefined) return unknownChoice(definition, state, step.choice)
-  const reads = readsOf(state, (view) => definition.guard(view, known.choice)).filter(
+  const reads = recordReads(state, (view) => definition.guard(view, known.choice)).filter(
     ({ path }) => path !== `budgets.${budget}`,
   )
-  const why = `the guard of ${name} rejects ${dataText(step.choice)} in this state${readsText(reads)}`
+  const why = `the guard of ${name} rejects ${toCanonicalJson(step.choice)} in this state${formatReads(reads)}`
   return { kind: "not-enabled", reads, why }
 }
 
 function unknownChoice<S extends object>(definition: Action<S>, state: S, choice: unknown): Reason {
-  const all = Array.from(stepsOf(definition, state), (step) => step.choice)
-  const notAmong = `${dataText(choice)} is not among the choices of ${definition.name}`
+  const all = Array.from(listSteps(definition, state), (step) => step.choice)
+  const notAmong = `${toCanonicalJson(choice)} is not among the choices of ${definition.name}`
   const kind = "unknown-choice"
   if (all.length === 0) {
-    const reads = readsOf(state, (view) => [...stepsOf(definition, view)])
-    return { kind, reads, why: `${notAmong}; it has no choices in this state${readsText(reads)}` }
+    const reads = recordReads(state, (view) => [...listSteps(definition, view)])
+    return { kind, reads, why: `${notAmong}; it has no choices in this state${formatReads(reads)}` }
   }
-  const wrong = all.every(isPlainRecord) ? wrongField(isPlainRecord(choice) ? choice : {}, all) : undefined
-  if (wrong !== undefined) return { kind, field: wrong.field, why: `${notAmong}; ${wrong.says}` }
-  return { kind, why: `${notAmong}; the nearest: ${nearest(dataText(choice) ?? "", all.map(dataText)).join(", ")}` }
+  const wrong = all.every(isPlainRecord) ? findWrongField(isPlainRecord(choice) ? choice : {}, all) : undefined
+  if (wrong !== undefined) return { kind, field: wrong.field, why: `${notAmong}; ${wrong.message}` }
+  return {
+    kind,
+    why: `${notAmong}; the nearest: ${listNearest(toCanonicalJson(choice) ?? "", all.map(toCanonicalJson)).join(", ")}`,
+  }
 }
 
 type Fields = Readonly<Record<string, unknown>>
 
 /** The first field that keeps a choice from being one of `all`. Undefined where only the combination of its values is wrong. */
-function wrongField(choice: Fields, all: readonly Fields[]): { field: string; says: string } | undefined {
+function findWrongField(choice: Fields, all: readonly Fields[]): { field: string; message: string } | undefined {
   const fields = [...new Set(all.flatMap((one) => Object.keys(one)))]
   const unknown = Object.keys(choice).find((field) => !fields.includes(field))
   if (unknown !== undefined) {
-    const near = meant(unknown, fields)
+    const near = findIntendedName(unknown, fields)
     const valid = fields.length === 0 ? "the action has no fields" : `the fields are ${fields.join(", ")}`
-    return { field: unknown, says: `the field ${unknown} is unknown: ${near ? `did you mean ${near}?` : valid}` }
+    return { field: unknown, message: `the field ${unknown} is unknown: ${near ? `did you mean ${near}?` : valid}` }
   }
   for (const field of fields) {
-    const values = new Map(all.map((one) => [dataText(one[field]), one[field]]))
-    if (values.has(dataText(choice[field]))) continue
-    const valid = listed([...values.values()].filter((value) => value !== undefined))
-    const found = choice[field] === undefined ? "missing" : valueText(choice[field])
-    return { field, says: `the field ${field} is ${found}, and its values here are ${valid}` }
+    const values = new Map(all.map((one) => [toCanonicalJson(one[field]), one[field]]))
+    if (values.has(toCanonicalJson(choice[field]))) continue
+    const valid = formatValues([...values.values()].filter((value) => value !== undefined))
+    const found = choice[field] === undefined ? "missing" : formatValue(choice[field])
+    return { field, message: `the field ${field} is ${found}, and its values here are ${valid}` }
   }
   return undefined
 }
 
-function readsText(reads: readonly Read[]): string {
+function formatReads(reads: readonly StateRead[]): string {
   const [last, ...before] = reads
     .slice(-shown.reads)
     .reverse()
-    .map(({ path, value }) => `${path} is ${valueText(value)}`)
+    .map(({ path, value }) => `${path} is ${formatValue(value)}`)
   if (last === undefined) return ""
   return `; it last read that ${last}${before.length === 0 ? "" : ` (before that: ${before.join(", ")})`}`
 }
 
-function valueText(value: unknown): string {
-  const text = value === undefined ? "absent" : dataText(value)
+function formatValue(value: unknown): string {
+  const text = value === undefined ? "absent" : toCanonicalJson(value)
   return text.length > shown.characters ? `${text.slice(0, shown.characters)}…` : text
 }
 
-function listed(values: readonly unknown[]): string {
+function formatValues(values: readonly unknown[]): string {
   const more = values.length - shown.items
-  return `${values.slice(0, shown.items).map(valueText).join(", ")}${more > 0 ? ` and ${more} more` : ""}`
+  return `${values.slice(0, shown.items).map(formatValue).join(", ")}${more > 0 ? ` and ${more} more` : ""}`
 }

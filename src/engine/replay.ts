@@ -1,5 +1,5 @@
 import type { Model, Step } from "./model.ts"
-import { type Refusal, refusalOf } from "./refusal.ts"
+import { explainRefusal, type Refusal } from "./refusal.ts"
 import { takeWithImmer } from "./take-with-immer.ts"
 import { findStep, initialState, isEnabled } from "./walk.ts"
 
@@ -19,7 +19,7 @@ export function replay<S extends object>(model: Model<S>, steps: readonly Step[]
   for (const [index, step] of steps.entries()) {
     const found = findStep(model, state, step)
     if (found === undefined || !isEnabled(state, found)) {
-      return { kind: "refused", states, refusal: refusalOf(model, state, step, index) }
+      return { kind: "refused", states, refusal: explainRefusal(model, state, step, index) }
     }
     state = takeWithImmer(state, found)
     states.push(state)

@@ -31,7 +31,7 @@ export interface Happening {
 }
 
 /** A message in flight. It has arrived if it is gone after a step that has an arrow between the same two processes. */
-export interface Message {
+export interface InFlightMessage {
   /** The sender and the receiver, named as in an arrow. */
   readonly from: string
   readonly to: string
@@ -57,7 +57,7 @@ export interface Story<S> {
   /** The substeps of a compound step, in order. Omit it, or return none, if a step has no substeps. */
   within?(before: S, step: Step): readonly FinerStep<S>[]
   /** The messages in flight, oldest first. A trace shows when a delayed message was sent and when it arrived. */
-  messages?(state: S, where: Where): readonly Message[]
+  messages?(state: S, where: Where): readonly InFlightMessage[]
   /** The sentence after "Where:" for the named property. By default, the fields of `where` are listed. */
   place?(state: S, where: Where, property: string): string | undefined
   /** Sentences that say why the last state violates the property, such as why a process is stuck once it `isHealed`. */

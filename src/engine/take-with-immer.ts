@@ -1,10 +1,10 @@
 import { type Draft, Immer } from "immer"
-import { isPassing, QuorateError } from "../support/errors.ts"
+import { QuorateError, shouldPropagate } from "../support/errors.ts"
 import { runEffect } from "./answers.ts"
-import { dataText, frozen, isObject, sameData } from "./data.ts"
-import { changed } from "./draft/index.ts"
+import { deepFreeze, isObject, sameData, toCanonicalJson } from "./data.ts"
+import { applyEffect } from "./draft/index.ts"
 import type { EnabledStep } from "./model.ts"
-import { brokenAction } from "./walk.ts"
+import { actionError } from "./walk.ts"
 
 /** An instance of our own, because a project may change the settings of the global one. */
 const { produce } = new Immer()
@@ -23,11 +23,11 @@ export function takeWithImmer<S extends object>(state: S, step: EnabledStep<S>):
   let returnsState = false
   let ours: S
   try {
-    ours = changed(state, (draft: Draft<S>) => {
+    ours = applyEffect(state, (draft: Draft<S>) => {
       returnsState = runEffect(definition, draft, choice)
     })
   } catch (cause) {
-    throw brokenAction(definition, "effect", choice, cause)
+    throw actionError(definition, "effect", choice, cause)
   }
   let immers: S
   try {
@@ -36,28 +36,28 @@ export function takeWithImmer<S extends object>(state: S, step: EnabledStep<S>):
       if (returnsState) Object.assign(draft, result)
     })
   } catch (cause) {
-    if (isPassing(cause)) throw cause
+    if (shouldPropagate(cause)) throw cause
     if (cause instanceof TypeError && frozenMessage.test(cause.message)) return ours
-    throw disagreement(step, `it fails only with immer (${String(cause)})`, { cause })
+    throw disagreementError(step, `it fails only with immer (${String(cause)})`, { cause })
   }
-  if (!sameData(immers, ours)) throw disagreement(step, difference(immers, ours, []))
-  return frozen(immers)
+  if (!sameData(immers, ours)) throw disagreementError(step, describeDifference(immers, ours, []))
+  return deepFreeze(immers)
 }
 
 /** The first place where two different values differ. */
-function difference(immers: unknown, ours: unknown, path: readonly string[]): string {
+function describeDifference(immers: unknown, ours: unknown, path: readonly string[]): string {
   if (isObject(immers) && isObject(ours))
     for (const key of Object.keys({ ...immers, ...ours })) {
       const one = Reflect.get(immers, key)
       const other = Reflect.get(ours, key)
-      if (!sameData(one, other)) return difference(one, other, [...path, key])
+      if (!sameData(one, other)) return describeDifference(one, other, [...path, key])
     }
-  return `${path.join(".")} is ${dataText(immers)} with immer, and ${dataText(ours)} with the drafts of Quorate`
+  return `${path.join(".")} is ${toCanonicalJson(immers)} with immer, and ${toCanonicalJson(ours)} with the drafts of Quorate`
 }
 
-const disagreement = <S>({ action, choice }: EnabledStep<S>, what: string, options?: ErrorOptions): QuorateError =>
+const disagreementError = <S>({ action, choice }: EnabledStep<S>, what: string, options?: ErrorOptions): QuorateError =>
   new QuorateError(
     "BAD_MODEL",
-    `action ${action}: its effect at ${dataText(choice)} gave two results: ${what}. An effect may depend only on the state and its choice, which --verify checks. If this one does, please report a bug in Quorate`,
+    `action ${action}: its effect at ${toCanonicalJson(choice)} gave two results: ${what}. An effect may depend only on the state and its choice, which --verify checks. If this one does, please report a bug in Quorate`,
     options,
   )

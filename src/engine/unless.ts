@@ -1,8 +1,8 @@
 import type { Property, Where } from "./property.ts"
 
 /** The same property, but it is not checked in some states. Goals stay as they are. */
-export function unless<S>(property: Property<S>, isExcused: (state: S) => boolean): Property<S> {
-  const guarded = (broken: (state: S) => Where | null) => (state: S) => (isExcused(state) ? null : broken(state))
+export function unless<S>(property: Property<S>, isExempt: (state: S) => boolean): Property<S> {
+  const guarded = (broken: (state: S) => Where | null) => (state: S) => (isExempt(state) ? null : broken(state))
   switch (property.kind) {
     case "always": {
       const { broken, parts } = property
@@ -11,7 +11,7 @@ export function unless<S>(property: Property<S>, isExcused: (state: S) => boolea
     case "alwaysNext":
       return {
         ...property,
-        broken: (before, after, step) => (isExcused(after) ? null : property.broken(before, after, step)),
+        broken: (before, after, step) => (isExempt(after) ? null : property.broken(before, after, step)),
       }
     case "afterHealing":
       return { ...property, broken: guarded(property.broken) }

@@ -2,7 +2,7 @@ import { isNotice, type Property } from "./property.ts"
 import type { BoundHit, PropertyReport, PropertyVerdict, Verdict, Violation } from "./report.ts"
 
 /** The findings of a check from which its verdicts follow. */
-export interface Outcome {
+export interface VerdictInput {
   /** The verdict of a property that nothing violated; `not-judged` where no step was taken. */
   readonly clean: "holds" | "holds-to-bound" | "passed" | "undecided" | "not-judged"
   /** One for each violated property. */
@@ -16,9 +16,9 @@ export interface Outcome {
 }
 
 /** One verdict for the whole check: the worst one. A goal that was not reached because time ran out is undecided. */
-export function overall<S>(
+export function decideOverallVerdict<S>(
   properties: readonly Property<S>[],
-  { clean, violations, reached, healing }: Outcome,
+  { clean, violations, reached, healing }: VerdictInput,
 ): Verdict {
   if (violations.length > 0) return "violated"
   const isHealingOpen = healing === "undecided" && properties.some(({ kind }) => kind === "afterHealing")
@@ -31,15 +31,15 @@ export function overall<S>(
 }
 
 /** A verdict for each property. `runs` is given for random runs only. */
-export function byProperty<S>(
+export function reportProperties<S>(
   properties: readonly Property<S>[],
-  outcome: Outcome,
+  outcome: VerdictInput,
   runs?: { readonly all: number; readonly healed: number },
 ): readonly PropertyReport[] {
   return properties.flatMap((property) => {
     const { name, kind } = property
     if (isNotice(property) && !outcome.reached.has(name)) return []
-    const verdict = ofProperty(property, outcome)
+    const verdict = decidePropertyVerdict(property, outcome)
     const violation = outcome.violations.find((one) => one.property === name)
     const broken = violation === undefined ? {} : { where: violation.where }
     if (runs === undefined) return { name, kind, verdict, ...broken }
@@ -55,7 +55,7 @@ export function byProperty<S>(
 }
 
 /** Where a search ended at a violation of another property, the result is undecided. */
-function ofProperty<S>({ name, kind }: Property<S>, outcome: Outcome): PropertyVerdict {
+function decidePropertyVerdict<S>({ name, kind }: Property<S>, outcome: VerdictInput): PropertyVerdict {
   const { clean, violations, reached, healing, wentOn } = outcome
   if (violations.some(({ property }) => property === name)) return "violated"
   const wasCut = clean === "undecided" || (violations.length > 0 && !wentOn)
@@ -66,6 +66,6 @@ function ofProperty<S>({ name, kind }: Property<S>, outcome: Outcome): PropertyV
   return kind === "afterHealing" ? healing : clean
 }
 
-export function hit(bound: BoundHit["bound"], limit?: number): BoundHit {
+export function newBoundHit(bound: BoundHit["bound"], limit?: number): BoundHit {
   return limit === undefined ? { bound } : { bound, limit }
 }

@@ -1,22 +1,22 @@
-import type { Healed } from "./healing.ts"
-import type { Broken } from "./judge.ts"
+import type { HealingResult } from "./healing.ts"
+import type { ViolatedProperty } from "./judge.ts"
 import type { Step } from "./model.ts"
 import type { Violation } from "./report.ts"
 
 /** What is known about a violation besides its steps. */
-export interface Known<S> {
+export interface ViolationDetails<S> {
   readonly shortest: boolean | null
   readonly searchedTo?: number
   readonly shrunkFrom?: number
   readonly path?: string
-  readonly healed?: Healed<S>
+  readonly healed?: HealingResult<S>
 }
 
 /** Builds a violation for a report. Its steps have names and choices only, and do not refer to the model. */
-export function violationOf<S>(
-  { property, where }: Broken,
+export function createViolation<S>(
+  { property, where }: ViolatedProperty,
   steps: readonly Step[],
-  { healed, ...known }: Known<S>,
+  { healed, ...known }: ViolationDetails<S>,
 ): Violation {
   const healing = healed === undefined ? {} : { healing: healed.steps.map(plainStep) }
   const unsettled = healed === undefined || healed.settled ? {} : { unsettledAfter: healed.steps.length }

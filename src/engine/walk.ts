@@ -1,9 +1,9 @@
 import type { Draft } from "immer"
-import { isPassing, QuorateError } from "../support/errors.ts"
-import { allows, described, runEffect } from "./answers.ts"
+import { QuorateError, shouldPropagate } from "../support/errors.ts"
+import { describeValue, runEffect, runGuard } from "./answers.ts"
 import { checkModel } from "./check-model.ts"
-import { dataText, frozen, sameData } from "./data.ts"
-import { changed } from "./draft/index.ts"
+import { deepFreeze, sameData, toCanonicalJson } from "./data.ts"
+import { applyEffect } from "./draft/index.ts"
 import { type Action, type EnabledStep, isOutOfBudget, type Model, type Step } from "./model.ts"
 
 /** The steps of actions whose choices do not depend on the state. They are made once, so equal steps are the same object. */
@@ -20,14 +20,14 @@ export function initialState<S extends object>(model: Model<S>): S {
     checkModel(model)
     checkedModels.add(model)
   }
-  return frozen(model.initial)
+  return deepFreeze(model.initial)
 }
 
 /** The steps of one action, enabled or not, in the order of its choices. */
-export function stepsOf<S>(definition: Action<S>, state: S): Iterable<EnabledStep<S>> {
+export function listSteps<S>(definition: Action<S>, state: S): Iterable<EnabledStep<S>> {
   const { choices } = definition
   return typeof choices === "function"
-    ? dynamicSteps(definition, inOrder(choices(state)))
+    ? dynamicSteps(definition, sortChoices(choices(state)))
     : staticStepsOf(definition, choices)
 }
 
@@ -35,14 +35,14 @@ export function stepsOf<S>(definition: Action<S>, state: S): Iterable<EnabledSte
  * Sorts choices that depend on the state: numbers by size, and the rest by their text. Equal states may list the keys of a
  * record in different orders, and results must not depend on that.
  */
-function inOrder(choices: Iterable<unknown>): readonly unknown[] {
+function sortChoices(choices: Iterable<unknown>): readonly unknown[] {
   if (typeof choices?.[Symbol.iterator] !== "function")
-    throw new TypeError(`choices returned ${described(choices)}; it must return an array or another list`)
+    throw new TypeError(`choices returned ${describeValue(choices)}; it must return an array or another list`)
   const all = [...choices]
   if (all.length < 2) return all
   const ranked = all.map((choice) => ({
     choice,
-    rank: typeof choice === "number" ? choice : dataText(choice),
+    rank: typeof choice === "number" ? choice : toCanonicalJson(choice),
   }))
   ranked.sort((a, b) => compare(a.rank, b.rank))
   return ranked.map(({ choice }) => choice)
@@ -64,11 +64,11 @@ export function staticStepsOf<S>(definition: Action<S>, choices: readonly unknow
 }
 
 function* dynamicSteps<S>(definition: Action<S>, choices: Iterable<unknown>): Iterable<EnabledStep<S>> {
-  for (const choice of choices) yield { action: definition.name, choice: frozen(choice), definition }
+  for (const choice of choices) yield { action: definition.name, choice: deepFreeze(choice), definition }
 }
 
 /** The enabled steps of some actions, in their order. */
-export function enabledOf<S>(actions: readonly Action<S>[], state: S): EnabledStep<S>[] {
+export function listEnabledSteps<S>(actions: readonly Action<S>[], state: S): EnabledStep<S>[] {
   const enabled: EnabledStep<S>[] = []
   for (const definition of actions) addEnabled(enabled, definition, state)
   return enabled
@@ -76,7 +76,7 @@ export function enabledOf<S>(actions: readonly Action<S>[], state: S): EnabledSt
 
 /** All possible steps of a state, in the order of actions and choices. */
 export function enabledSteps<S extends object>({ actions }: Model<S>, state: S): EnabledStep<S>[] {
-  return enabledOf(actions, state)
+  return listEnabledSteps(actions, state)
 }
 
 function addEnabled<S>(enabled: EnabledStep<S>[], definition: Action<S>, state: S): void {
@@ -84,24 +84,24 @@ function addEnabled<S>(enabled: EnabledStep<S>[], definition: Action<S>, state: 
   let part = "choices"
   let choice: unknown
   try {
-    for (const step of stepsOf(definition, state)) {
+    for (const step of listSteps(definition, state)) {
       part = "guard"
       choice = step.choice
-      if (allows(definition, state, choice)) enabled.push(step)
+      if (runGuard(definition, state, choice)) enabled.push(step)
     }
   } catch (cause) {
-    throw brokenAction(definition, part, choice, cause)
+    throw actionError(definition, part, choice, cause)
   }
 }
 
 /** The state after an enabled step. Does not run the guard again. */
 export function take<S extends object>(state: S, { definition, choice }: EnabledStep<S>): S {
   try {
-    return changed(state, (draft: Draft<S>) => {
+    return applyEffect(state, (draft: Draft<S>) => {
       runEffect(definition, draft, choice)
     })
   } catch (cause) {
-    throw brokenAction(definition, "effect", choice, cause)
+    throw actionError(definition, "effect", choice, cause)
   }
 }
 
@@ -114,30 +114,30 @@ export function findStep<S extends object>(
   const definition = actions.find(({ name }) => name === action)
   if (definition === undefined) return undefined
   try {
-    for (const step of stepsOf(definition, state)) if (sameData(step.choice, choice)) return step
+    for (const step of listSteps(definition, state)) if (sameData(step.choice, choice)) return step
     return undefined
   } catch (cause) {
-    throw brokenAction(definition, "choices", choice, cause)
+    throw actionError(definition, "choices", choice, cause)
   }
 }
 
 /** The state after a step of a trace. Undefined where the choice does not exist, or the guard rejects it. */
 export function applyStep<S extends object>(model: Model<S>, state: S, step: Step): S | undefined {
-  const found = findStep(model, frozen(state), step)
+  const found = findStep(model, deepFreeze(state), step)
   return found !== undefined && isEnabled(state, found) ? take(state, found) : undefined
 }
 
 /** Whether the guard allows a step. */
 export function isEnabled<S>(state: S, { definition, choice }: EnabledStep<S>): boolean {
   try {
-    return allows(definition, state, choice)
+    return runGuard(definition, state, choice)
   } catch (cause) {
-    throw brokenAction(definition, "guard", choice, cause)
+    throw actionError(definition, "guard", choice, cause)
   }
 }
 
 /** Takes the steps of a trace one after another, without those that are not enabled, and returns the steps taken. */
-export function enabledAmong<S extends object>(model: Model<S>, steps: readonly Step[]): readonly EnabledStep<S>[] {
+export function takeEnabledSteps<S extends object>(model: Model<S>, steps: readonly Step[]): readonly EnabledStep<S>[] {
   const enabled: EnabledStep<S>[] = []
   let state = initialState(model)
   for (const step of steps) {
@@ -150,8 +150,8 @@ export function enabledAmong<S extends object>(model: Model<S>, steps: readonly 
 }
 
 /** The error for a bug in an action: names the action, the function that failed, and the choice. */
-export function brokenAction<S>({ name }: Action<S>, part: string, choice: unknown, cause: unknown): Error {
-  if (isPassing(cause)) return cause
+export function actionError<S>({ name }: Action<S>, part: string, choice: unknown, cause: unknown): Error {
+  if (shouldPropagate(cause)) return cause
   const message = cause instanceof Error ? cause.message : String(cause)
   const at = choice === undefined ? "" : ` at ${JSON.stringify(choice)}`
   return new QuorateError("BAD_MODEL", `action ${name}: its ${part} failed${at}: ${message}`, { cause })

@@ -1,17 +1,17 @@
 import { readdirSync, statSync } from "node:fs"
 import { join, sep } from "node:path"
 import type { Model, Property } from "../engine/index.ts"
-import { enabledAmong } from "../engine/walk.ts"
+import { takeEnabledSteps } from "../engine/walk.ts"
 import { extendSystems } from "../formats/spec/extension.ts"
 import { originOf } from "../formats/spec/model-origin.ts"
-import { settingsOf } from "../formats/spec/variations.ts"
+import { toOverrides } from "../formats/spec/variations.ts"
 import { type Judgement, judgeTrace } from "../formats/trace/judge.ts"
 import { readTrace, type Trace } from "../formats/trace/read.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import type { TraceStep } from "../formats/trace/trace.ts"
 import type { Rules } from "../model/rules.ts"
 import { QuorateError } from "../support/errors.ts"
-import { knownOptions } from "../support/known-options.ts"
+import { checkOptionNames } from "../support/known-options.ts"
 import { systems } from "./models.ts"
 import { customOrigin } from "./traces.ts"
 
@@ -45,10 +45,10 @@ export function assertTraces<S extends object>(
   checkOptions(options)
   const { properties, rules, model, set = {} } = options
   const extended = extendSystems(model === undefined ? systems : [customOrigin(model).system], { properties, rules })
-  const files = traceFilesIn(folder)
+  const files = listTraceFiles(folder)
   const failures = files.flatMap((file) => {
     try {
-      const failure = failureOf(readTrace(file, extended, settingsOf(set)), options)
+      const failure = checkTrace(readTrace(file, extended, toOverrides(set)), options)
       return failure === undefined ? [] : `${file}: ${failure}`
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
@@ -65,7 +65,7 @@ function checkOptions<S extends object>(options: AssertTracesOptions<S>): void {
       "USAGE",
       "assertTraces takes no scenario or built-in model, because each trace has its own configuration. Pass { properties, rules }, and change settings with { set }",
     )
-  const { expect = "fixed" } = knownOptions("assertTraces", options, {
+  const { expect = "fixed" } = checkOptionNames("assertTraces", options, {
     properties: true,
     rules: true,
     model: true,
@@ -77,7 +77,7 @@ function checkOptions<S extends object>(options: AssertTracesOptions<S>): void {
     throw new QuorateError("USAGE", `assertTraces: expect: expected fixed or violated, found ${expect}`)
 }
 
-function traceFilesIn(folder: string): readonly string[] {
+function listTraceFiles(folder: string): readonly string[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError("FILE", `${folder}: there is no such folder`)
   // `check --trace-dir` saves the known bugs of the release under `known`.
@@ -89,8 +89,8 @@ function traceFilesIn(folder: string): readonly string[] {
   return names.sort().map((name) => join(folder, name))
 }
 
-function failureOf<S extends object>(read: Trace, options: AssertTracesOptions<S>): string | undefined {
-  const possible = enabledAmong(read.model, read.data.steps) as readonly TraceStep[]
+function checkTrace<S extends object>(read: Trace, options: AssertTracesOptions<S>): string | undefined {
+  const possible = takeEnabledSteps(read.model, read.data.steps) as readonly TraceStep[]
   const steps = options.skipImpossibleSteps && possible.length > 0 ? possible : read.data.steps
   // With overrides or replaced rules, `judgeTrace` would skip impossible steps unasked.
   const { base = read.system, properties = [] } = read.system.extension ?? {}
@@ -107,15 +107,15 @@ function failureOf<S extends object>(read: Trace, options: AssertTracesOptions<S
   if (judgement.kind === "unreached") return `the goal ${trace.property.name} is no longer reached`
   if (options.expect === "violated")
     return judgement.kind === "fixed" ? `${trace.property.name} is no longer violated` : undefined
-  if (judgement.kind === "violated") return violationText(trace, judgement)
+  if (judgement.kind === "violated") return formatViolation(trace, judgement)
   for (const property of properties) {
     const other = judgeTrace({ ...trace, property })
-    if (other.kind === "violated") return violationText({ ...trace, property }, other)
+    if (other.kind === "violated") return formatViolation({ ...trace, property }, other)
   }
   return undefined
 }
 
-function violationText({ model, property, data }: Trace, found: Extract<Judgement, { kind: "violated" }>): string {
+function formatViolation({ model, property, data }: Trace, found: Extract<Judgement, { kind: "violated" }>): string {
   const steps = data.steps.slice(0, found.step)
   const violation = { ...found, property: property.name, steps, length: steps.length, shortest: null }
   return `Property ${property.name} is violated: ${property.says}\n${storyText(model, violation)}`

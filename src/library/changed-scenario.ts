@@ -6,9 +6,9 @@ import { type Scenario, withConfig } from "../formats/spec/scenario.ts"
 import { runSchema } from "../formats/spec/scenario-schema.ts"
 import { propertiesByName, type System } from "../formats/spec/system.ts"
 import { QuorateError } from "../support/errors.ts"
-import { meant } from "../support/similar-names.ts"
+import { findIntendedName } from "../support/similar-names.ts"
 import { checkDocument } from "../support/validate.ts"
-import { documentOf } from "../support/yaml/document.ts"
+import { createDocument } from "../support/yaml/document.ts"
 import { propertiesNamed } from "./checks.ts"
 
 /** A search builds its models and properties from `system`. So this moves there what a user has replaced in `{ ...scenario, … }`. */
@@ -16,7 +16,7 @@ export function applyChanges(caller: string, given: Scenario, added: readonly Pr
   checkKeys(caller, given)
   checkProperties(added)
   checkProperties([...given.properties, ...added])
-  const document = documentOf(given, caller)
+  const document = createDocument(given, caller)
   const run = checkDocument(document, runSchema, { at: ["run"] })
   const isAsRead = given.config === given.asRead?.config
   const config = isAsRead ? given.config : checkDocument(document, given.system.config, { at: ["config"] })
@@ -37,7 +37,7 @@ function checkKeys(caller: string, scenario: Scenario): void {
   if (scenario?.system === undefined)
     throw new QuorateError("USAGE", `${caller}: expected a scenario. Build one with defineScenario or readScenario`)
   for (const key of Object.keys(scenario)) {
-    const field = meant(key, ["model", "properties", "config", "knownDefects", "allowedLosses"])
+    const field = findIntendedName(key, ["model", "properties", "config", "knownDefects", "allowedLosses"])
     if (field !== undefined && field !== key && key !== "allProperties")
       throw new QuorateError("USAGE", `${caller}: a scenario has no field ${key}; did you mean ${field}?`)
   }

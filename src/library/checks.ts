@@ -13,15 +13,15 @@ import type {
   Step,
 } from "../engine/index.ts"
 import * as engine from "../engine/index.ts"
-import { wholeNameOf } from "../engine/named-properties.ts"
+import { parentNameOf } from "../engine/named-properties.ts"
 import { originOf } from "../formats/spec/model-origin.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import { QuorateError } from "../support/errors.ts"
-import { knownOptions } from "../support/known-options.ts"
-import { suggestion } from "../support/nearest.ts"
-import { counted } from "../support/text.ts"
+import { checkOptionNames } from "../support/known-options.ts"
+import { formatSuggestion } from "../support/nearest.ts"
+import { formatCount } from "../support/text.ts"
 import { assertModelOptions, exhaustiveOptions, exploreOptions, runOptions } from "./option-names.ts"
-import { customOrigin, saveFailure, type TraceDirOption, traceOfRun } from "./traces.ts"
+import { createRunTrace, customOrigin, saveFailure, type TraceDirOption } from "./traces.ts"
 import type { TypedModel, WithSteps } from "./types.ts"
 
 /**
@@ -34,7 +34,7 @@ export function explore<S extends object, T extends Step = Step>(
   properties: readonly Property<S>[],
   options: ExploreOptions = {},
 ): WithSteps<RandomReport, T> {
-  const report = engine.explore(model, properties, knownOptions("explore", options, exploreOptions))
+  const report = engine.explore(model, properties, checkOptionNames("explore", options, exploreOptions))
   const isShared = options.crew ?? options.shard ?? options.tallies
   return (isShared ? report : undecidedIfIdle(model, report)) as WithSteps<RandomReport, T>
 }
@@ -49,7 +49,7 @@ export function exhaustive<S extends object, T extends Step = Step>(
   properties: readonly Property<S>[],
   options: ExhaustiveOptions = {},
 ): WithSteps<ExhaustiveReport, T> {
-  const report = engine.exhaustive(model, properties, knownOptions("exhaustive", options, exhaustiveOptions))
+  const report = engine.exhaustive(model, properties, checkOptionNames("exhaustive", options, exhaustiveOptions))
   return (options.crew ? report : undecidedIfIdle(model, report)) as WithSteps<ExhaustiveReport, T>
 }
 
@@ -58,7 +58,7 @@ export const joinSearch: typeof engine.joinSearch = (model, properties, options,
   engine.joinSearch(
     model,
     properties,
-    knownOptions("joinSearch", options, { ...exhaustiveOptions, heap: true }),
+    checkOptionNames("joinSearch", options, { ...exhaustiveOptions, heap: true }),
     memory,
     thread,
   )
@@ -73,7 +73,9 @@ export function modelRun<S extends object, T extends Step = Step>(
   properties: readonly Property<S>[] = [],
   options: RunOptions = {},
 ): fc.Arbitrary<TypedRun<T>> {
-  return engine.modelRun(model, properties, knownOptions("modelRun", options, runOptions)) as fc.Arbitrary<TypedRun<T>>
+  return engine.modelRun(model, properties, checkOptionNames("modelRun", options, runOptions)) as fc.Arbitrary<
+    TypedRun<T>
+  >
 }
 
 type TypedRun<T extends Step> = WithSteps<{ readonly steps: readonly T[] }, T>
@@ -89,7 +91,7 @@ export function assertModel<S extends object>(
   properties: readonly Property<S>[],
   options: fc.Parameters<[Run]> & RunOptions & TraceDirOption = {},
 ): void {
-  const { traceDir, ...parameters } = knownOptions("assertModel", options, assertModelOptions)
+  const { traceDir, ...parameters } = checkOptionNames("assertModel", options, assertModelOptions)
   if (traceDir !== undefined && parameters.reporter !== undefined)
     throw new QuorateError("USAGE", "assertModel: traceDir has no effect with your own reporter. Remove one of them")
   const origin = { ...(originOf(model) ?? customOrigin(model)), model, properties }
@@ -107,39 +109,39 @@ export function assertModel<S extends object>(
     }
   })
   engine.assertModel(model, watched, parameters, (violation, seed) => [
-    `After ${counted(violation.steps.length, "step")}:`,
+    `After ${formatCount(violation.steps.length, "step")}:`,
     storyText(model, violation),
-    ...saveFailure(traceDir, () => traceOfRun(origin, violation, seed)),
+    ...saveFailure(traceDir, () => createRunTrace(origin, violation, seed)),
   ])
   // With a reporter, a run may have failed without an error.
   if (parameters.reporter !== undefined) return
   const [missed] = unevaluated
   if (missed !== undefined)
     throw new QuorateError("USAGE", `assertModel never evaluated ${missed.name}. Raise numRuns, or pass healEvery: 1`)
-  const idleRules = idleRulesOf(model)
+  const idleRules = findIdleRules(model)
   if (idleRules.length > 0) throw idleRulesError("assertModel", idleRules)
 }
 
 /** The replaced rules that have always decided as the original does, in this thread. */
-function idleRulesOf(model: object): readonly string[] {
+function findIdleRules(model: object): readonly string[] {
   const usage = originOf(model)?.system.extension?.usage ?? {}
   return Object.keys(usage).filter((name) => usage[name]?.differences === 0)
 }
 
 const undecidedIfIdle = <R extends Report>(model: object, report: R): R =>
-  report.violation === undefined && idleRulesOf(model).length > 0 ? { ...report, verdict: "undecided" } : report
+  report.violation === undefined && findIdleRules(model).length > 0 ? { ...report, verdict: "undecided" } : report
 
 /**
  * Selects properties by name, as `--property` does. The name of a parent property selects all its parts.
  * @example propertiesNamed(kafkaProperties, ["cluster-heals"])
  */
 export function propertiesNamed<S>(properties: readonly Property<S>[], names: readonly string[]): Property<S>[] {
-  const valid = new Set(properties.flatMap((one) => [one.name, wholeNameOf(one) ?? one.name]))
+  const valid = new Set(properties.flatMap((one) => [one.name, parentNameOf(one) ?? one.name]))
   const unknown = names.find((name) => !valid.has(name))
   if (unknown === undefined) return engine.propertiesNamed(properties, names)
   throw new QuorateError(
     "UNKNOWN_PROPERTY",
-    `propertiesNamed: expected a known property, found ${unknown}${suggestion(unknown, valid)}`,
+    `propertiesNamed: expected a known property, found ${unknown}${formatSuggestion(unknown, valid)}`,
   )
 }
 

@@ -1,7 +1,7 @@
 import { expect, expectTypeOf, test } from "vitest"
 import { ZodError } from "zod"
 import { nothingAcknowledged, oneRecord } from "../../test/library-scenario.ts"
-import { everyAlternative } from "../formats/spec/variations.ts"
+import { applyEachAlternative } from "../formats/spec/variations.ts"
 import { applyStep, clusterConfig, defineScenario, enabledSteps, replay, type ZooKeeperState } from "../index.ts"
 
 test("takes Kafka's keys, for the cluster and for a topic", () => {
@@ -67,7 +67,7 @@ test("no alternative of an extended scenario replaces a given value", () => {
   })
   expect(run).toEqual({ runs: 5, seed: 1 })
   expect(variations.flat(2).map(({ text }) => text)).toContain("kraft.grain=voters")
-  for (const varied of everyAlternative(system, config, variations))
+  for (const varied of applyEachAlternative(system, config, variations))
     expect(varied).toMatchObject({ kafka: { acks: ["1"] }, budgets: { records: 1, brokerCrashes: 0 } })
 })
 

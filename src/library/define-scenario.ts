@@ -4,16 +4,16 @@ import { extendSystems } from "../formats/spec/extension.ts"
 import { findScenario } from "../formats/spec/find-scenario.ts"
 import type { Override } from "../formats/spec/overrides.ts"
 import { withValue } from "../formats/spec/profiled-config.ts"
-import { type RunSettings, type Scenario, scenarioOf } from "../formats/spec/scenario.ts"
+import { buildScenario, type RunSettings, type Scenario } from "../formats/spec/scenario.ts"
 import type { scenarioSchema } from "../formats/spec/scenario-schema.ts"
-import { settingsOf } from "../formats/spec/variations.ts"
+import { toOverrides } from "../formats/spec/variations.ts"
 import type { Rules } from "../model/rules.ts"
 import { isRecord } from "../support/collections.ts"
 import { QuorateError } from "../support/errors.ts"
-import { knownOptions } from "../support/known-options.ts"
-import { dotted, type Path } from "../support/problem.ts"
+import { checkOptionNames } from "../support/known-options.ts"
+import { type DataPath, formatPath } from "../support/problem.ts"
 import { partAt } from "../support/validate.ts"
-import { documentOf, readDocument } from "../support/yaml/document.ts"
+import { createDocument, readDocument } from "../support/yaml/document.ts"
 import type { BundledScenarios } from "./generated/scenarios.ts"
 import { systems } from "./models.ts"
 import type { ConfigOf, ModelName, StateOf, StepOf, TypedScenario } from "./types.ts"
@@ -64,7 +64,7 @@ export function defineScenario(definition: object): unknown {
     properties = [],
     rules,
     ...keys
-  } = knownOptions<AnyDefinition>(caller, definition, {
+  } = checkOptionNames<AnyDefinition>(caller, definition, {
     model: true,
     extends: true,
     about: true,
@@ -85,7 +85,7 @@ export function defineScenario(definition: object): unknown {
   const written = names.length === 0 ? keys : { ...keys, properties: names.filter((name) => name !== "none") }
   const scenario =
     base === undefined
-      ? scenarioOf(documentOf({ about: "A scenario in code", ...written }, caller), extended)
+      ? buildScenario(createDocument({ about: "A scenario in code", ...written }, caller), extended)
       : extendScenario(base, written, extended)
   checkRunSettings(keys.run ?? {}, scenario)
   return scenario
@@ -101,7 +101,11 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
   const data = keys.otherBudgets === undefined ? merged : withValue(merged, ["config", "budgets"], undefined)
   const defaults = extended.find((system) => system.name === base.model)?.config.parse({}) as object
   try {
-    return scenarioOf(documentOf(data, caller), extended, overridesIn(config, { ...defaults, ...base.config }, []))
+    return buildScenario(
+      createDocument(data, caller),
+      extended,
+      flattenToOverrides(config, { ...defaults, ...base.config }, []),
+    )
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
     throw new QuorateError(error.code, error.message.replace(/^--set /gm, `${caller}: config.`))
@@ -109,11 +113,11 @@ function extendScenario(name: string, { config = {}, ...keys }: AnyDefinition, e
 }
 
 /** One override per value, so that the alternatives under `vary` cannot replace it. `transactions: {}` is a value too. */
-function overridesIn(value: unknown, base: object, path: Path): readonly Override[] {
+function flattenToOverrides(value: unknown, base: object, path: DataPath): readonly Override[] {
   if (value === undefined) return []
   if (isRecord(value) && (Object.keys(value).length > 0 || partAt(base, path) !== undefined))
-    return Object.entries(value).flatMap(([key, part]) => overridesIn(part, base, [...path, key]))
-  return settingsOf({ [dotted(path)]: value })
+    return Object.entries(value).flatMap(([key, part]) => flattenToOverrides(part, base, [...path, key]))
+  return toOverrides({ [formatPath(path)]: value })
 }
 
 function checkRunSettings(given: RunSettings, { run: { engine = "random" } }: Scenario): void {
@@ -123,4 +127,4 @@ function checkRunSettings(given: RunSettings, { run: { engine = "random" } }: Sc
   if (unused !== undefined) throw badDefinition(`run.${unused} has no effect with run.engine: ${engine}`)
 }
 
-const badDefinition = (says: string): QuorateError => new QuorateError("BAD_SPEC", `${caller}: ${says}`)
+const badDefinition = (message: string): QuorateError => new QuorateError("BAD_SPEC", `${caller}: ${message}`)

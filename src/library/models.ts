@@ -4,7 +4,7 @@ import { kraftClusterProperties as plainKraftProperties } from "../../properties
 import { systems as plainSystems } from "../../properties/systems.ts"
 import { transactionsOnReplicas } from "../../properties/transactions/on-replicas.ts"
 import type { Model } from "../engine/index.ts"
-import { type Property, withWholes } from "../engine/index.ts"
+import { type Property, withParentProperties } from "../engine/index.ts"
 import { extendSystems as extendAll } from "../formats/spec/extension.ts"
 import { withOrigin } from "../formats/spec/model-origin.ts"
 import { plainConfig } from "../formats/spec/plain-config.ts"
@@ -35,7 +35,7 @@ import {
   type ZooKeeperState,
 } from "../model/zookeeper/index.ts"
 import { QuorateError } from "../support/errors.ts"
-import { knownOptions } from "../support/known-options.ts"
+import { checkOptionNames } from "../support/known-options.ts"
 
 export type ClusterState = WithOlderFields<PlainState>
 export type KraftCluster = WithOlderFields<PlainKraft>
@@ -92,7 +92,7 @@ function checkingRequests<Config, State>(caller: string, ask: Ask<Config, State>
     const kinds = Object.keys(requestFields)
     if (!kinds.includes(request.is))
       throw new QuorateError("USAGE", `${caller}: is: expected one of ${kinds.join(", ")}, found ${request.is}`)
-    return ask(config, state, topic, knownOptions(caller, request, { is: true, ...requestFields[request.is] }))
+    return ask(config, state, topic, checkOptionNames(caller, request, { is: true, ...requestFields[request.is] }))
   }
 }
 
@@ -114,11 +114,14 @@ export const clusterConfig: typeof plainCluster = profiledConfig(plainCluster, p
 export const kraftClusterConfig: typeof plainKraft = profiledConfig(plainKraft, plainSystems)
 
 /** The properties of a cluster with ZooKeeper, without the ensemble's. Includes both `cluster-heals` and its parts. */
-export const kafkaProperties: readonly Property<ClusterState>[] = withWholes(plainKafkaProperties)
+export const kafkaProperties: readonly Property<ClusterState>[] = withParentProperties(plainKafkaProperties)
 
 /** The properties of a cluster with KRaft, and of its transactions. Includes both `cluster-heals` and its parts. */
 export const kraftClusterProperties = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
-  withWholes<KraftCluster>([...plainKraftProperties(config), ...transactionsOnReplicas(kraftTransactions(config))])
+  withParentProperties<KraftCluster>([
+    ...plainKraftProperties(config),
+    ...transactionsOnReplicas(kraftTransactions(config)),
+  ])
 
 /** Conditional properties of a KRaft cluster, which Kafka guarantees only with certain settings or faults. */
 export const kraftClusterPropertiesOnRequest = (config: KraftClusterConfig): readonly Property<KraftCluster>[] =>
@@ -145,4 +148,4 @@ export const systems: readonly System[] = plainSystems.map((system) => {
 export const extendSystems = (
   base: readonly System[],
   module: { readonly properties?: readonly Property<never>[]; readonly rules?: Rules },
-): readonly System[] => extendAll(base, knownOptions("extendSystems", module, { properties: true, rules: true }))
+): readonly System[] => extendAll(base, checkOptionNames("extendSystems", module, { properties: true, rules: true }))

@@ -1,13 +1,13 @@
 import { check } from "../commands/check/check.ts"
 import type { SearchReport } from "../commands/check/mixed/report.ts"
 import type { SearchOptions } from "../commands/check/mixed/search.ts"
-import { givenSettings } from "../commands/check/options.ts"
-import type { Checked } from "../commands/check/outcome.ts"
+import { pickGivenSettings } from "../commands/check/options.ts"
+import type { CheckResult } from "../commands/check/outcome.ts"
 import type { Property, Step } from "../engine/index.ts"
 import type { RunSettings, Scenario } from "../formats/spec/scenario.ts"
 import { storyText } from "../formats/trace/story-text.ts"
 import { QuorateError } from "../support/errors.ts"
-import { knownOptions } from "../support/known-options.ts"
+import { checkOptionNames } from "../support/known-options.ts"
 import { applyChanges, foreignProperties } from "./changed-scenario.ts"
 import { idleRulesError } from "./checks.ts"
 import { searchOptions } from "./option-names.ts"
@@ -38,7 +38,7 @@ export function search<S extends object, T extends Step = Step>(
   options?: SearchOptions,
 ): WithSteps<ScenarioReport, T>
 export function search(scenario: object, options: SearchOptions = {}): ScenarioReport {
-  return runSearch("search", scenario as Scenario, knownOptions("search", options, searchOptions))
+  return runSearch("search", scenario as Scenario, checkOptionNames("search", options, searchOptions))
 }
 
 /**
@@ -55,16 +55,16 @@ export function assertScenario<S extends object>(
   options: SearchOptions & TraceDirOption = {},
 ): ScenarioReport {
   const scenario = given as unknown as Scenario
-  knownOptions("assertScenario", options, { ...searchOptions, traceDir: true })
+  checkOptionNames("assertScenario", options, { ...searchOptions, traceDir: true })
   const report = runSearch("assertScenario", scenario, options)
   if (report.counterexample === undefined) {
     assertDecided(scenario, report, options)
     return report
   }
   const { model, properties, settings, violation } = report.counterexample
-  const says = properties.find(({ name }) => name === violation.property)?.says
+  const message = properties.find(({ name }) => name === violation.property)?.says
   const lines = [
-    `Property ${violation.property} is violated: ${says}`,
+    `Property ${violation.property} is violated: ${message}`,
     ...(settings.length === 0 ? [] : [`With these settings: ${settings.join(" ")}`]),
     storyText(model, violation),
     ...saveFailure(options.traceDir, () => traceOf(scenario, report, violation)),
@@ -76,7 +76,7 @@ export function assertScenario<S extends object>(
 function runSearch(caller: string, given: Scenario, options: SearchOptions): ScenarioReport {
   const { isEndless = false, properties = [] } = options
   const scenario = applyChanges(caller, given, properties as readonly Property<object>[])
-  const run = runSettingsOf(scenario, options)
+  const run = chooseRunSettings(scenario, options)
   if (isEndless && run.strategy !== "mixed")
     throw new QuorateError(
       "USAGE",
@@ -109,15 +109,15 @@ function runSearch(caller: string, given: Scenario, options: SearchOptions): Sce
 }
 
 /** Options that only random runs have replace the scenario's engine. */
-function runSettingsOf({ run }: Scenario, { runs, seed, depth, isEndless }: SearchOptions): RunSettings {
+function chooseRunSettings({ run }: Scenario, { runs, seed, depth, isEndless }: SearchOptions): RunSettings {
   const isRandom = run.engine !== "exhaustive" || runs !== undefined || seed !== undefined || isEndless
-  return givenSettings(
+  return pickGivenSettings(
     isRandom ? { engine: "random", strategy: run.strategy ?? "mixed", runs, seed, depth } : { depth },
   )
 }
 
 /** Gives the report of one engine the fields of a mixed search. An exhaustive report keeps its own fields too. */
-function singleClusterReport({ report, scenario, properties, changed = [], met = [] }: Checked): SearchReport {
+function singleClusterReport({ report, scenario, properties, changed = [], met = [] }: CheckResult): SearchReport {
   const { config, model } = scenario
   const { violation } = report
   return {
@@ -136,7 +136,7 @@ function singleClusterReport({ report, scenario, properties, changed = [], met =
 }
 
 function assertDecided(scenario: Scenario, report: ScenarioReport, { properties = [] }: SearchOptions): void {
-  const failure = (says: string): QuorateError => new QuorateError("USAGE", `assertScenario ${says}`)
+  const failure = (message: string): QuorateError => new QuorateError("USAGE", `assertScenario ${message}`)
   if (report.steps === 0)
     throw failure(
       `checked nothing: no run of ${scenario.file} took a step. Allow some faults or requests under config.budgets`,

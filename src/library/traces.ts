@@ -5,7 +5,7 @@ import { customModelPrefix, type ModelOrigin, originOf } from "../formats/spec/m
 import { system } from "../formats/spec/system.ts"
 import { judgeTrace } from "../formats/trace/judge.ts"
 import type { TraceData } from "../formats/trace/trace.ts"
-import { traceFoundBy, traceOf as traceOfReport } from "../formats/trace/violation.ts"
+import { createTrace, traceOf as traceOfReport } from "../formats/trace/violation.ts"
 import { saveTrace as writeTrace } from "../formats/trace/write.ts"
 import { QuorateError } from "../support/errors.ts"
 
@@ -33,12 +33,15 @@ export function traceOf<S extends object>(scenario: TraceOrigin<S>, report: Repo
   const { counterexample, knownDefects = [] } = report as Partial<SearchReport>
   const found = [counterexample, ...knownDefects].find((one) => one?.violation === violation)
   const origin = { ...scenario, ...found } as TraceOrigin<S>
-  return traceOfReport(replayableOrigin(origin, violation), report, violation)
+  return traceOfReport(findReplayableOrigin(origin, violation), report, violation)
 }
 
 /** The same for a run of fast-check, which has no report. */
-export const traceOfRun = <S extends object>(origin: TraceOrigin<S>, violation: Violation, seed: number): TraceData =>
-  traceFoundBy({ by: "random", seed }, replayableOrigin(origin, violation), violation)
+export const createRunTrace = <S extends object>(
+  origin: TraceOrigin<S>,
+  violation: Violation,
+  seed: number,
+): TraceData => createTrace({ by: "random", seed }, findReplayableOrigin(origin, violation), violation)
 
 /** Stands for a model that no system builds. */
 export const customOrigin = <S extends object>(model: Model<S>): ModelOrigin => ({
@@ -53,7 +56,7 @@ export const customOrigin = <S extends object>(model: Model<S>): ModelOrigin => 
 })
 
 /** Names a system that really has the violation. */
-function replayableOrigin<S extends object>(
+function findReplayableOrigin<S extends object>(
   given: TraceOrigin<S>,
   violation: Violation,
 ): Required<TraceOrigin<object>> {
@@ -76,7 +79,7 @@ function reproduces({ system, config }: ModelOrigin, violation: Violation, prope
   const model = system.model(config)
   if (replay(model, violation.steps).kind === "refused") return false
   if (property === undefined) return true
-  const data = traceFoundBy(
+  const data = createTrace(
     { by: "hand" },
     { system, config, model, properties: [property], file: undefined },
     violation,

@@ -1,5 +1,5 @@
 import type { Model } from "../engine/index.ts"
-import { isPassing, QuorateError } from "../support/errors.ts"
+import { QuorateError, shouldPropagate } from "../support/errors.ts"
 import type { Rules } from "./rules.ts"
 
 export const hasRules = (rules: Rules): boolean => Object.keys(rules).length > 0
@@ -16,7 +16,7 @@ export function blameRules<S extends object>(model: Model<S>, rules: Rules): Mod
       try {
         return run(state, choice)
       } catch (cause) {
-        if (cause instanceof QuorateError || isPassing(cause)) throw cause
+        if (cause instanceof QuorateError || shouldPropagate(cause)) throw cause
         const detail = String(cause).replace(/^.*this is a bug in quorate: /, "")
         throw newRulesError(
           rules,

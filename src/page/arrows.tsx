@@ -1,4 +1,4 @@
-import { type DrawnArrow, placeOf, spanOf, type Track } from "../formats/picture/arrows.ts"
+import { type DrawnArrow, locateArrow, locateTrack, type MessageTrack } from "../formats/picture/arrows.ts"
 import type { DrawnStep } from "../formats/picture/picture.ts"
 
 /** The height of one arrow with its text. */
@@ -32,8 +32,8 @@ const padding = 4
 
 /** The upright parts of the late messages in a step. */
 export function WaitingLines({ lanes, step }: { readonly lanes: readonly string[]; readonly step: DrawnStep }) {
-  const line = (track: Track, top: number, bottom: number | string) => {
-    const x = laneX(placeOf(track, lanes), lanes.length)
+  const line = (track: MessageTrack, top: number, bottom: number | string) => {
+    const x = laneX(locateTrack(track, lanes), lanes.length)
     return <line key={`${x} ${top}`} x1={x} x2={x} y1={top} y2={bottom} />
   }
   return (
@@ -88,7 +88,7 @@ export function ArrowLine({
   readonly arrow: DrawnArrow
   readonly y: number
 }) {
-  const [from = 0, to = 0] = spanOf(arrow, lanes).map((place) => middle(place, lanes.length))
+  const [from = 0, to = 0] = locateArrow(arrow, lanes).map((place) => middle(place, lanes.length))
   const { link, late } = arrow
   const isRightward = to > from
   const label = percent((from + to) / 2)

@@ -1,8 +1,8 @@
 import type { Summary } from "../engine/index.ts"
-import type { Picture } from "../formats/picture/picture.ts"
+import type { TraceDiagram } from "../formats/picture/picture.ts"
 
 interface DetailsProps {
-  readonly picture: Picture
+  readonly picture: TraceDiagram
   readonly selected: number
   /** What could happen next, if the reader wants to know. */
   readonly children?: preact.ComponentChildren

@@ -1,9 +1,9 @@
-import type { DrawnStep, Picture } from "../formats/picture/picture.ts"
+import type { DrawnStep, TraceDiagram } from "../formats/picture/picture.ts"
 import { Arrows, Lifelines, WaitingLines } from "./arrows.tsx"
 import { Facts, LaneStates } from "./states.tsx"
 
 interface DiagramProps {
-  readonly picture: Picture<DrawnStep>
+  readonly picture: TraceDiagram<DrawnStep>
   /** Begins the ids of its steps, where a page has several diagrams. */
   readonly name?: string
   /** The number of the step that is selected; 0 is the start. */

@@ -1,4 +1,4 @@
-import type { BrokenProperty } from "../formats/picture/explorer.ts"
+import type { ExplorerViolation } from "../formats/picture/explorer.ts"
 import type { TracePage } from "./page-data.ts"
 
 interface HeadingProps {
@@ -24,7 +24,7 @@ export function Heading({ page: { says, verdict, isBroken, notes, source }, chil
 }
 
 /** The same for a run of the reader's own. */
-export function OwnHeading({ broken }: { readonly broken: readonly BrokenProperty[] }) {
+export function OwnHeading({ broken }: { readonly broken: readonly ExplorerViolation[] }) {
   return (
     <header aria-live="polite">
       <p class={`verdict ${broken.length > 0 ? "bad" : ""}`}>Your own run</p>

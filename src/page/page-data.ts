@@ -1,5 +1,5 @@
 import type { Where } from "../engine/index.ts"
-import type { DrawnStep, Picture } from "../formats/picture/picture.ts"
+import type { DrawnStep, TraceDiagram } from "../formats/picture/picture.ts"
 import type { Timeline } from "../oracle/history/timeline.ts"
 import type { ChaosPage } from "./chaos/data.ts"
 import type { TestPage } from "./test-page-data.ts"
@@ -19,7 +19,7 @@ export interface TracePage {
   readonly notes: readonly string[]
   /** The file or the scenario that the trace comes from. */
   readonly source: string
-  readonly picture: Picture
+  readonly picture: TraceDiagram
   /** What the page needs to run the model. */
   readonly model: {
     readonly system: string
@@ -123,7 +123,7 @@ export interface DrawnStory {
   /** What it leads to. */
   readonly ending: string
   readonly isBad: boolean
-  readonly picture: Picture<StoryStep>
+  readonly picture: TraceDiagram<StoryStep>
 }
 
 /** An event, and what happened on its own until the cluster was at rest. */

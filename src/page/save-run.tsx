@@ -1,10 +1,10 @@
-import type { BrokenProperty, OwnRun } from "../formats/picture/explorer.ts"
+import type { ExplorerRun, ExplorerViolation } from "../formats/picture/explorer.ts"
 import type { TracePage } from "./page-data.ts"
 
 interface SaveRunProps {
   readonly page: TracePage
-  readonly run: OwnRun
-  readonly broken: readonly BrokenProperty[]
+  readonly run: ExplorerRun
+  readonly broken: readonly ExplorerViolation[]
 }
 
 /** JSON with a line for each key, and for each step. */

@@ -1,15 +1,15 @@
 import { useMemo, useRef, useState } from "preact/hooks"
 import type { Step } from "../engine/index.ts"
-import type { BrokenProperty, Explorer, OwnRun, PossibleStep } from "../formats/picture/explorer.ts"
-import type { Picture } from "../formats/picture/picture.ts"
+import type { Explorer, ExplorerRun, ExplorerViolation, PossibleStep } from "../formats/picture/explorer.ts"
+import type { TraceDiagram } from "../formats/picture/picture.ts"
 import { explorerOf } from "./models.ts"
 import type { TracePage } from "./page-data.ts"
 
 /** What the page shows: the trace that it was written for, or a run that its reader has taken from there. */
 export interface ShownRun {
-  readonly picture: Picture
-  readonly broken: readonly BrokenProperty[]
-  readonly own: OwnRun | undefined
+  readonly picture: TraceDiagram
+  readonly broken: readonly ExplorerViolation[]
+  readonly own: ExplorerRun | undefined
 }
 
 /** The run on the page, and how a reader changes it. Each change returns the number of its last step. */
@@ -35,7 +35,7 @@ export function useRun({ picture, isBroken, says, model }: TracePage): RunContro
   }
   const stepsUpTo = (number: number): readonly Step[] => shown.picture.steps.slice(0, number).map(({ step }) => step)
 
-  function show(own: OwnRun | undefined, number: number): number {
+  function show(own: ExplorerRun | undefined, number: number): number {
     const running = explorer()
     if (running === undefined || own === undefined) return number
     const drawn = running.draw(own)

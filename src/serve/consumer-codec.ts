@@ -1,7 +1,7 @@
 import type { PartitionName } from "../model/broker/ids.ts"
 import { indexOf, partitionName, topicOf } from "../model/broker/names.ts"
 import type { ConsumerCodec } from "../model/groups/coordinator/operation.ts"
-import { groupedBy } from "../support/collections.ts"
+import { groupBy } from "../support/collections.ts"
 import { ByteReader, ByteWriter } from "../wire/bytes.ts"
 import { Garbled, Room } from "../wire/garbled.ts"
 import { readStruct, writeStruct } from "../wire/kafka/codec.ts"
@@ -50,7 +50,7 @@ const namesIn = (topics: typeof partitions.fallback): readonly PartitionName[] =
 
 /** Partitions as the protocol lists them. */
 export const byTopic = (names: readonly PartitionName[]): typeof partitions.fallback =>
-  [...groupedBy(names, topicOf)].map(([topic, own]) => ({ topic, partitions: own.map(indexOf).sort((a, b) => a - b) }))
+  [...groupBy(names, topicOf)].map(([topic, own]) => ({ topic, partitions: own.map(indexOf).sort((a, b) => a - b) }))
 
 /** The partitions in the assignment of a classic member, if it is one of a consumer. */
 export const assignedIn = (text: string): readonly PartitionName[] => namesIn(read(assignment, text)?.assigned ?? [])

@@ -10,7 +10,7 @@ import {
 import { stableEndOf, transactionIndexOf } from "../model/served/transaction-index.ts"
 import { offsetsLog } from "../model/transactions/entries.ts"
 import { QuorateError } from "../support/errors.ts"
-import { suggestion } from "../support/nearest.ts"
+import { formatSuggestion } from "../support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
 import { expectedCoordinator } from "./automatic-topics.ts"
 import { assignedIn } from "./consumer-codec.ts"
@@ -26,7 +26,7 @@ export function topicNamed(server: Server, name: string): Topic {
   if (topic !== undefined && !isInternal(name)) return topic
   throw new QuorateError(
     "USAGE",
-    `expected a topic, found ${name}${suggestion(
+    `expected a topic, found ${name}${formatSuggestion(
       `${name}`,
       [...byName.keys()].filter((one) => !isInternal(one)),
     )}`,

@@ -1,4 +1,4 @@
-import { groupedBy } from "../support/collections.ts"
+import { groupBy } from "../support/collections.ts"
 import { uuid } from "../wire/kafka/fields.ts"
 import {
   type Arrived,
@@ -64,7 +64,7 @@ const merged = <Topic extends Asked>(
   all: readonly Listed<Topic>[],
   arrange: (entries: Entries<Topic>) => Entries<Topic>,
 ): readonly Listed<Topic>[] =>
-  [...groupedBy(all, ({ topic }) => topic.name || topic.topicId).values()].map((same) => ({
+  [...groupBy(all, ({ topic }) => topic.name || topic.topicId).values()].map((same) => ({
     topic: same[0].topic,
     entries: arrange(same.flatMap(({ entries }) => entries)),
   }))

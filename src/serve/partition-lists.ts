@@ -1,4 +1,4 @@
-import { groupedBy } from "../support/collections.ts"
+import { groupBy } from "../support/collections.ts"
 import { uuid } from "../wire/kafka/fields.ts"
 import { type Arrived, type FoundPartition, findPartition, type TopicReference, type Unknown } from "./api.ts"
 
@@ -12,7 +12,7 @@ export function distinctPartitions<Topic extends Named, Entry>(
 ): (readonly [Topic, readonly Entry[]])[] {
   const [first] = topics
   if (first && topics.length === 1 && entriesOf(first).length === 1) return [[first, entriesOf(first)]]
-  return [...groupedBy(topics, ({ name, topic, topicId }) => name || topic || topicId).values()]
+  return [...groupBy(topics, ({ name, topic, topicId }) => name || topic || topicId).values()]
     .map((same) => [same[0], [...new Map(same.flatMap(entriesOf).map((one) => [indexOf(one), one])).values()]] as const)
     .filter(([, entries]) => entries.length > 0)
 }

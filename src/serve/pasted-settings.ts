@@ -1,7 +1,7 @@
 import { createRequire } from "node:module"
-import { interpolated } from "../support/interpolation.ts"
-import { entriesIn } from "../support/java-properties.ts"
-import { cut, isMap } from "../support/text.ts"
+import { interpolate } from "../support/interpolation.ts"
+import { splitPropertyEntries } from "../support/java-properties.ts"
+import { isMap, truncateLine } from "../support/text.ts"
 import { refuse } from "./usage.ts"
 
 type Assignment = readonly [name: string, value: string]
@@ -22,8 +22,8 @@ export function settingsIn(text: string, source: string): Record<string, string>
   try {
     const found = needsYaml.test(lines)
       ? environmentOf(yaml().parse(lines, { merge: true, intAsBigInt: true, uniqueKeys: false, logLevel: "error" }))
-      : entriesIn(lines).map((entry) => assignmentIn(entry.text))
-    return Object.fromEntries(found.map(([name, value]) => [name, interpolated(value, () => undefined).value.trim()]))
+      : splitPropertyEntries(lines).map((entry) => assignmentIn(entry.text))
+    return Object.fromEntries(found.map(([name, value]) => [name, interpolate(value, () => undefined).value.trim()]))
   } catch (error) {
     return refuse(`${source}: ${(error as Error).message.replace(/:?\n.*/s, "")}`)
   }
@@ -40,7 +40,7 @@ function assignmentIn(line: string): Assignment {
   const [, , name = "", value = ""] =
     assignment.exec(item) ??
     assignment.exec(bare(item)) ??
-    refuse(`expected KEY=VALUE, such as num.partitions=3, found ${cut(line, 60)}`)
+    refuse(`expected KEY=VALUE, such as num.partitions=3, found ${truncateLine(line, 60)}`)
   return [name, bare(value.trim())]
 }
 

@@ -1,5 +1,5 @@
 /** Items with the same key, in the order in which they come. */
-export function groupedBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
   const groups = new Map<K, [T, ...T[]]>()
   for (const item of items) {
     const key = keyOf(item)
@@ -23,7 +23,7 @@ interface Cache<K, V> {
 }
 
 /** Like `map`, but makes each item only when it is needed. */
-export function* mapped<T, U>(items: Iterable<T>, change: (item: T) => U): Iterable<U> {
+export function* mapLazily<T, U>(items: Iterable<T>, change: (item: T) => U): Iterable<U> {
   for (const item of items) yield change(item)
 }
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { colours } from "../../test/toy-io.ts"
-import { beside, columns } from "./columns.ts"
+import { alignColumns, formatLabelled } from "./columns.ts"
 
 test("cells stand below each other, with or without colours, and no line ends in a space", () => {
   const stop = colours.bad("STOP")
   expect(
-    columns(
+    alignColumns(
       [
         ["3", "go on", "kept"],
         ["10", stop, "LOST"],
@@ -18,7 +18,7 @@ test("cells stand below each other, with or without colours, and no line ends in
 
 test("a given width holds for its column, and a longer cell stays whole", () => {
   expect(
-    columns(
+    alignColumns(
       [
         ["a", "b"],
         ["longer", "c"],
@@ -30,8 +30,8 @@ test("a given width holds for its column, and a longer cell stays whole", () => 
 
 test("a text beside a label wraps below itself", () => {
   const text = "one two three four five six"
-  expect(beside("Note", 8, text, 24)).toEqual(["Note    one two three", "        four five six"])
-  expect(beside("A long label", 8, text, 24)).toEqual([
+  expect(formatLabelled("Note", 8, text, 24)).toEqual(["Note    one two three", "        four five six"])
+  expect(formatLabelled("A long label", 8, text, 24)).toEqual([
     "A long label  one two",
     "        three four five",
     "        six",

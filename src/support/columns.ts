@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util"
-import { wrapped } from "./text.ts"
+import { wrapText } from "./text.ts"
 
 type Rows = readonly (readonly string[])[]
 
@@ -19,16 +19,16 @@ interface Layout {
 }
 
 /** Rows of cells as lines, each cell below that of the row before. */
-export function columns(rows: Rows, { widths = [], gap = "  ", right = 0 }: Layout = {}): readonly string[] {
+export function alignColumns(rows: Rows, { widths = [], gap = "  ", right = 0 }: Layout = {}): readonly string[] {
   const count = rows.reduce((most, row) => Math.max(most, row.length), 0)
   const all = Array.from({ length: count }, (_, at) => widths[at] ?? widest(rows.map((row) => row[at] ?? "")))
-  const padded = (cell: string, at: number): string => {
+  const pad = (cell: string, at: number): string => {
     const room = " ".repeat(Math.max(0, (all[at] ?? 0) - widthOf(cell)))
     return at < right ? room + cell : cell + room
   }
-  return rows.map((row) => row.map(padded).join(gap).trimEnd())
+  return rows.map((row) => row.map(pad).join(gap).trimEnd())
 }
 
 /** A label, and a text that begins at `column` and wraps below itself. A longer label moves only the first line. */
-export const beside = (label: string, column: number, text: string, width: number): readonly string[] =>
-  wrapped(text, width, `${label}  `.padEnd(column), " ".repeat(column))
+export const formatLabelled = (label: string, column: number, text: string, width: number): readonly string[] =>
+  wrapText(text, width, `${label}  `.padEnd(column), " ".repeat(column))

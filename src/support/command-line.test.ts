@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { describe, expect, test } from "vitest"
-import { commandLine, quoted } from "./command-line.ts"
+import { formatCommandLine, quoteForShell } from "./command-line.ts"
 
 const words = [
   "plain.yaml",
@@ -19,7 +19,7 @@ const words = [
 ]
 
 test("sh reads the printed words as they were", () => {
-  const line = commandLine("quorate", ...words)
+  const line = formatCommandLine("quorate", ...words)
   const printed = execFileSync("sh", ["-c", `quorate() { printf '%s\\0' "$@"; }; ${line}`], { encoding: "utf8" })
   expect(printed.split("\0").slice(0, -1)).toEqual(words)
 })
@@ -56,12 +56,12 @@ describe("on Windows", () => {
   test("programs read the printed words as they were", () => {
     const more = ['slash before a quote \\"', 'two \\\\" and more', "C:\\Program Files\\", "C:\\traces\\a.yaml"]
     const all = [...words, ...more]
-    expect(windowsWords(all.map((word) => quoted(word, "win32")).join(" "))).toEqual(all)
+    expect(windowsWords(all.map((word) => quoteForShell(word, "win32")).join(" "))).toEqual(all)
   })
 
   test("paths without spaces need no quotes, and signs of the shell are always quoted", () => {
-    expect(quoted("C:\\traces\\a.yaml", "win32")).toBe("C:\\traces\\a.yaml")
+    expect(quoteForShell("C:\\traces\\a.yaml", "win32")).toBe("C:\\traces\\a.yaml")
     for (const word of ["a b", "a&b", "a|b", "a^b", "a>b", "(a)", "a;b", "a,b", "@a"])
-      expect(quoted(word, "win32")).toBe(`"${word}"`)
+      expect(quoteForShell(word, "win32")).toBe(`"${word}"`)
   })
 })

@@ -45,7 +45,8 @@ export function isOutOfMemory(error: unknown): boolean {
 }
 
 /** Whether an error only passes through the code of a model, which did not cause it. */
-export const isPassing = (error: unknown): error is Error => error instanceof OtherThreadFailed || isOutOfMemory(error)
+export const shouldPropagate = (error: unknown): error is Error =>
+  error instanceof OtherThreadFailed || isOutOfMemory(error)
 
 /** Asserts something that only a bug of ours can break. */
 export function invariant(condition: unknown, message: string): asserts condition {

@@ -2,19 +2,19 @@ import { readFileSync, readSync, statSync } from "node:fs"
 import { isNativeError } from "node:util/types"
 import { decode } from "./encoding.ts"
 import { QuorateError } from "./errors.ts"
-import { refusal } from "./problem.ts"
+import { inputError } from "./problem.ts"
 
 /** More than any scenario or trace needs; a bigger file is not one of ours. */
 const sizeLimit = 1024 * 1024
 
 /** The text of a file, or a `QuorateError` that says why there is none: missing, a folder, too big, not text. */
-export const readText = (file: string, bytesMax = sizeLimit): string => textOf(readBytes(file, bytesMax), file)
+export const readText = (file: string, bytesMax = sizeLimit): string => decodeFile(readBytes(file, bytesMax), file)
 
 /** The text in the bytes of a file, or a `QuorateError` that says where they are none. */
-export function textOf(bytes: Uint8Array, file: string): string {
+export function decodeFile(bytes: Uint8Array, file: string): string {
   const decoded = decode(bytes)
   if ("text" in decoded) return decoded.text
-  throw refusal("BAD_SPEC", file, [decoded])
+  throw inputError("BAD_SPEC", file, [decoded])
 }
 
 /** Reads from an open file, a pipe or a terminal, and waits if that has nothing yet. Returns 0 at the end. */
@@ -34,16 +34,16 @@ export function readSome(descriptor: number, bytes: Uint8Array, onWait?: () => v
 /** The bytes of a file, with the same errors as `readText`. */
 export function readBytes(file: string, bytesMax: number): Uint8Array {
   try {
-    const { size } = openable(file)
-    if (size > bytesMax) throw refusal("BAD_SPEC", file, [tooBig(size, bytesMax)])
+    const { size } = statRegularFile(file)
+    if (size > bytesMax) throw inputError("BAD_SPEC", file, [tooBig(size, bytesMax)])
     return readFileSync(file)
   } catch (error) {
     if (error instanceof QuorateError) throw error
-    throw new QuorateError("FILE", `${file}: ${reason(error)}`, { cause: error })
+    throw new QuorateError("FILE", `${file}: ${describeFileError(error)}`, { cause: error })
   }
 }
 
-function openable(file: string): { readonly size: number } {
+function statRegularFile(file: string): { readonly size: number } {
   const stat = statSync(file)
   if (stat.isDirectory()) throw new QuorateError("FILE", `${file}: expected a file, found a folder; name a file in it`)
   if (!stat.isFile()) throw new QuorateError("FILE", `${file}: expected a file, found a device or a pipe`)
@@ -66,7 +66,10 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 /** What went wrong with a file, without the machine's words where we have our own. */
-export function reason(error: unknown, other = isNativeError(error) ? error.message : String(error)): string {
+export function describeFileError(
+  error: unknown,
+  other = isNativeError(error) ? error.message : String(error),
+): string {
   return reasons[codeOf(error)] ?? other
 }
 

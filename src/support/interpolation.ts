@@ -1,18 +1,18 @@
 /** A text with the values of its variables. A variable without a value stays in it as `${NAME}`. */
-export interface Interpolated {
+export interface InterpolatedText {
   readonly value: string
   readonly isUnknown?: true
 }
 
 /** The variables of a project. The environment of this process is not among them: the files may be for another machine. */
-export type Scope = (name: string) => Interpolated | undefined
+export type VariableScope = (name: string) => InterpolatedText | undefined
 
 /** Variables that double each other would fill the memory. A text that grows by more than this is unknown. */
 const growthMax = 4096
 
 /** An open `${NAME:-`, with the text before it. */
-interface Open {
-  readonly before: Interpolated
+interface OpenExpansion {
+  readonly before: InterpolatedText
   readonly name: string
   readonly operator: string
   /** The braces of its own text that are open. */
@@ -20,10 +20,10 @@ interface Open {
 }
 
 /** Puts in the variables, with defaults, alternatives and their nesting (compose-spec, `12-interpolation.md`). */
-export function interpolated(text: string, scope: Scope): Interpolated {
-  const open: Open[] = []
-  let done: Interpolated = { value: "" }
-  const add = ({ value, isUnknown }: Interpolated): void => {
+export function interpolate(text: string, scope: VariableScope): InterpolatedText {
+  const open: OpenExpansion[] = []
+  let done: InterpolatedText = { value: "" }
+  const add = ({ value, isUnknown }: InterpolatedText): void => {
     done = { value: done.value + value, ...((isUnknown || done.isUnknown) && { isUnknown: true }) }
   }
   for (const [token, plain, name, operator] of text.matchAll(
@@ -38,7 +38,7 @@ export function interpolated(text: string, scope: Scope): Interpolated {
     } else if (token === "}" && last?.braces === 0) {
       const word = done
       done = last.before
-      add(chosen(last, word, scope))
+      add(applyOperator(last, word, scope))
       open.pop()
     } else {
       if (last !== undefined && /^(\$?\{|\})$/.test(token)) last.braces += token === "}" ? -1 : 1
@@ -49,9 +49,13 @@ export function interpolated(text: string, scope: Scope): Interpolated {
   return open.length > 0 ? { value: "", isUnknown: true } : done
 }
 
-const unknown = (name: string): Interpolated => ({ value: `\${${name}}`, isUnknown: true })
+const unknown = (name: string): InterpolatedText => ({ value: `\${${name}}`, isUnknown: true })
 
-function chosen({ name, operator }: Open, word: Interpolated, scope: Scope): Interpolated {
+function applyOperator(
+  { name, operator }: OpenExpansion,
+  word: InterpolatedText,
+  scope: VariableScope,
+): InterpolatedText {
   const found = scope(name)
   const set = operator.startsWith(":") && found?.value === "" && !found.isUnknown ? undefined : found
   if (operator.endsWith("+")) return set === undefined ? { value: "" } : word

@@ -1,11 +1,11 @@
 import { QuorateError } from "./errors.ts"
-import { suggestion } from "./nearest.ts"
+import { formatSuggestion } from "./nearest.ts"
 
 /** Lists the keys of a type. The compiler rejects a list that misses one. */
 export type OptionNames<Options> = Readonly<Record<keyof Options, true>>
 
 /** Throws if an option is unknown, because it would be ignored. Returns those that have a value, so that the others get defaults. */
-export function knownOptions<Options extends object>(
+export function checkOptionNames<Options extends object>(
   caller: string,
   options: Options,
   names: OptionNames<NoInfer<Options>>,
@@ -19,7 +19,7 @@ export function knownOptions<Options extends object>(
     if (!Object.hasOwn(names, name))
       throw new QuorateError(
         "USAGE",
-        `${caller}: expected a known option, found ${name}${suggestion(name, Object.keys(names))}`,
+        `${caller}: expected a known option, found ${name}${formatSuggestion(name, Object.keys(names))}`,
       )
   return given.length === Object.keys(options).length ? options : (Object.fromEntries(given) as Options)
 }

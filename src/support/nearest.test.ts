@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { nearest, suggestion } from "./nearest.ts"
+import { findNearest, formatSuggestion } from "./nearest.ts"
 
 test("a slip is recognised, something else is not", () => {
-  expect(nearest("high-watermark", ["kip101", "highWatermark"])).toBe("highWatermark")
-  expect(nearest("zzzzzz", ["kip101", "highWatermark"])).toBeUndefined()
-  expect(suggestion("zzzzzz", ["a-word"])).toBe("; valid: a-word")
+  expect(findNearest("high-watermark", ["kip101", "highWatermark"])).toBe("highWatermark")
+  expect(findNearest("zzzzzz", ["kip101", "highWatermark"])).toBeUndefined()
+  expect(formatSuggestion("zzzzzz", ["a-word"])).toBe("; valid: a-word")
 })

@@ -1,9 +1,9 @@
 import * as z from "zod"
-import { list, plain } from "./nearest.ts"
-import { dotted, type Path } from "./problem.ts"
+import { joinTruncated, normaliseName } from "./nearest.ts"
+import { type DataPath, formatPath } from "./problem.ts"
 
 /** The part of JSON Schema that our definitions come out as; read only to phrase what was expected. */
-export interface Shape {
+export interface SchemaShape {
   readonly type?: string
   readonly description?: string
   readonly default?: unknown
@@ -12,32 +12,32 @@ export interface Shape {
   readonly labelled?: string
   readonly const?: unknown
   readonly enum?: readonly unknown[]
-  readonly properties?: Readonly<Record<string, Shape>>
+  readonly properties?: Readonly<Record<string, SchemaShape>>
   readonly required?: readonly string[]
-  readonly additionalProperties?: Shape | boolean
-  readonly items?: Shape
-  readonly prefixItems?: readonly Shape[]
-  readonly anyOf?: readonly Shape[]
-  readonly oneOf?: readonly Shape[]
+  readonly additionalProperties?: SchemaShape | boolean
+  readonly items?: SchemaShape
+  readonly prefixItems?: readonly SchemaShape[]
+  readonly anyOf?: readonly SchemaShape[]
+  readonly oneOf?: readonly SchemaShape[]
   readonly minimum?: number
   readonly maximum?: number
   readonly minLength?: number
   readonly pattern?: string
 }
 
-const shapes = new WeakMap<z.ZodType, Shape>()
+const shapes = new WeakMap<z.ZodType, SchemaShape>()
 
 /** What a schema accepts as input, as JSON Schema. */
-export function shapeOf(schema: z.ZodType): Shape {
-  const shape = shapes.get(schema) ?? (z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as Shape)
+export function shapeOf(schema: z.ZodType): SchemaShape {
+  const shape = shapes.get(schema) ?? (z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as SchemaShape)
   shapes.set(schema, shape)
   return shape
 }
 
-const branches = (shape: Shape): readonly Shape[] => shape.anyOf ?? shape.oneOf ?? [shape]
+const branches = (shape: SchemaShape): readonly SchemaShape[] => shape.anyOf ?? shape.oneOf ?? [shape]
 
 /** The shapes that may stand at a path: several where there are alternatives, none where nothing may. */
-export function shapesAt(shape: Shape, path: Path): readonly Shape[] {
+export function shapesAt(shape: SchemaShape, path: DataPath): readonly SchemaShape[] {
   const [head, ...rest] = path
   if (head === undefined) return branches(shape)
   return branches(shape).flatMap((branch) => {
@@ -48,32 +48,33 @@ export function shapesAt(shape: Shape, path: Path): readonly Shape[] {
 }
 
 /** The shape of an item of a list. */
-export const itemAt = ({ prefixItems, items }: Shape, index: number): Shape | undefined => prefixItems?.[index] ?? items
+export const itemAt = ({ prefixItems, items }: SchemaShape, index: number): SchemaShape | undefined =>
+  prefixItems?.[index] ?? items
 
-function member(shape: Shape, name: string): Shape | undefined {
+function member(shape: SchemaShape, name: string): SchemaShape | undefined {
   if (shape.properties !== undefined && Object.hasOwn(shape.properties, name)) return shape.properties[name]
   return typeof shape.additionalProperties === "object" ? shape.additionalProperties : undefined
 }
 
 /** The names that may stand as keys at a path. */
-export const keysAt = (shape: Shape, path: Path): readonly string[] => [
+export const keysAt = (shape: SchemaShape, path: DataPath): readonly string[] => [
   ...new Set(shapesAt(shape, path).flatMap(({ properties }) => Object.keys(properties ?? {}))),
 ]
 
 /** Every default of a shape, by its dotted path; `*` stands for any name or any item. */
-export function defaultsIn(shape: Shape, path: Path = []): Readonly<Record<string, unknown>> {
-  const own = shape.properties === undefined && shape.default !== undefined ? { [dotted(path)]: shape.default } : {}
+export function collectDefaults(shape: SchemaShape, path: DataPath = []): Readonly<Record<string, unknown>> {
+  const own = shape.properties === undefined && shape.default !== undefined ? { [formatPath(path)]: shape.default } : {}
   const below = branches(shape).flatMap(({ properties = {}, additionalProperties, items = additionalProperties }) => [
-    ...Object.entries(properties).map(([name, part]) => defaultsIn(part, [...path, name])),
-    typeof items === "object" ? defaultsIn(items, [...path, "*"]) : {},
+    ...Object.entries(properties).map(([name, part]) => collectDefaults(part, [...path, name])),
+    typeof items === "object" ? collectDefaults(items, [...path, "*"]) : {},
   ])
   return Object.assign(own, ...below)
 }
 
 /** Where in a shape a key is valid, however it is spelled, the highest place first; `*` stands for any name. */
-export function pathsTo(shape: Shape, key: string): readonly Path[] {
-  const found: Path[] = []
-  let level: readonly (readonly [Path, Shape])[] = [[[], shape]]
+export function findPathsTo(shape: SchemaShape, key: string): readonly DataPath[] {
+  const found: DataPath[] = []
+  let level: readonly (readonly [DataPath, SchemaShape])[] = [[[], shape]]
   while (level.length > 0) {
     const below = level.flatMap(([path, one]) =>
       branches(one).flatMap(({ properties = {}, additionalProperties: any }) => [
@@ -81,32 +82,34 @@ export function pathsTo(shape: Shape, key: string): readonly Path[] {
         ...(typeof any === "object" ? [[[...path, "*"], any] as const] : []),
       ]),
     )
-    found.push(...below.map(([path]) => path).filter((path) => plain(String(path.at(-1))) === plain(key)))
+    found.push(
+      ...below.map(([path]) => path).filter((path) => normaliseName(String(path.at(-1))) === normaliseName(key)),
+    )
     level = below
   }
   return found
 }
 
 /** The values that may stand at a path, where they can be listed. */
-export function choicesAt(shape: Shape, path: Path): readonly string[] {
+export function choicesAt(shape: SchemaShape, path: DataPath): readonly string[] {
   const all = shapesAt(shape, path).flatMap((one) => ("const" in one ? [one.const] : (one.enum ?? [])))
   return [...new Set(all.map((value) => String(value)))]
 }
 
 /** What a shape accepts, in words: `a whole number from 1 to 7`, `one of on, off`. */
-export function expectation(shapes: readonly Shape[]): string {
-  const words = [...new Set(shapes.map(phrase).filter((one) => one !== ""))]
+export function describeExpected(shapes: readonly SchemaShape[]): string {
+  const words = [...new Set(shapes.map(describeShape).filter((one) => one !== ""))]
   return words.length === 0 ? "something else" : words.join(" or ")
 }
 
-function phrase(shape: Shape): string {
+function describeShape(shape: SchemaShape): string {
   if ("const" in shape) return String(shape.const)
-  if (shape.enum !== undefined) return `one of ${list(shape.enum.map(String))}`
+  if (shape.enum !== undefined) return `one of ${joinTruncated(shape.enum.map(String))}`
   switch (shape.type) {
     case "integer":
-      return `a whole number${range(shape)}`
+      return `a whole number${describeRange(shape)}`
     case "number":
-      return `a number${range(shape)}`
+      return `a number${describeRange(shape)}`
     case "string":
       return shape.minLength === undefined || shape.minLength === 0 ? "text" : "text that is not empty"
     case "boolean":
@@ -122,7 +125,7 @@ function phrase(shape: Shape): string {
   }
 }
 
-function range({ minimum = Number.MIN_SAFE_INTEGER, maximum = Number.MAX_SAFE_INTEGER }: Shape): string {
+function describeRange({ minimum = Number.MIN_SAFE_INTEGER, maximum = Number.MAX_SAFE_INTEGER }: SchemaShape): string {
   const from = minimum > Number.MIN_SAFE_INTEGER
   const to = maximum < Number.MAX_SAFE_INTEGER
   if (from && to) return ` from ${minimum} to ${maximum}`
@@ -130,7 +133,7 @@ function range({ minimum = Number.MIN_SAFE_INTEGER, maximum = Number.MAX_SAFE_IN
 }
 
 /** What was found instead, in words, and never too long for a line. */
-export function finding(value: unknown): string {
+export function describeFound(value: unknown): string {
   if (value === undefined || value === null) return "nothing"
   if (Array.isArray(value)) return value.length === 0 ? "an empty list" : "a list"
   if (typeof value === "object" && value !== null) return "a map"

@@ -2,7 +2,7 @@
 const longest = 200
 
 /** How many letters must be added, removed or changed to turn one name into the other (Levenshtein). */
-export function distance(left: string, right: string): number {
+export function editDistance(left: string, right: string): number {
   const a = left.slice(0, longest)
   const b = right.slice(0, longest)
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
@@ -18,8 +18,8 @@ export function distance(left: string, right: string): number {
 }
 
 /** The names most like this one, the nearest first; for "did you mean". */
-export function nearest(name: string, names: Iterable<string>, count = 3): readonly string[] {
-  const near = [...names].map((other) => ({ other, edits: distance(name.toLowerCase(), other.toLowerCase()) }))
+export function listNearest(name: string, names: Iterable<string>, count = 3): readonly string[] {
+  const near = [...names].map((other) => ({ other, edits: editDistance(name.toLowerCase(), other.toLowerCase()) }))
   return near
     .sort((a, b) => a.edits - b.edits)
     .slice(0, count)
@@ -27,8 +27,8 @@ export function nearest(name: string, names: Iterable<string>, count = 3): reado
 }
 
 /** The name that was meant by a misspelt one: a third of its letters may differ. Undefined where no name is that near. */
-export function meant(name: string, names: Iterable<string>): string | undefined {
-  const [best] = nearest(name, names, 1)
-  const isNear = best !== undefined && distance(name.toLowerCase(), best.toLowerCase()) <= best.length / 3
+export function findIntendedName(name: string, names: Iterable<string>): string | undefined {
+  const [best] = listNearest(name, names, 1)
+  const isNear = best !== undefined && editDistance(name.toLowerCase(), best.toLowerCase()) <= best.length / 3
   return isNear ? best : undefined
 }

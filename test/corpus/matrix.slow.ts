@@ -1,8 +1,8 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { agreement, comparable, matrixRow } from "../../src/commands/bugs/matrix.ts"
-import { recordedFigures } from "../../src/commands/bugs/recorded.ts"
+import { compareWithEntry, searchMatrixRow, selectComparableBugs } from "../../src/commands/bugs/matrix.ts"
+import { readRecordedFigures } from "../../src/commands/bugs/recorded.ts"
 import { readBugs } from "../../src/formats/spec/bugs.ts"
 import { readProfiles } from "../../src/formats/spec/profiles.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
@@ -14,15 +14,15 @@ const withManyFairRuns = ["lost-isr-answer", "undone-reassignment"]
 
 const profiles = readProfiles(packageRoot, systems)
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
-const figures = recordedFigures(packageRoot, bugs)
-const small = comparable(bugs, profiles).compared.filter(
+const figures = readRecordedFigures(packageRoot, bugs)
+const small = selectComparableBugs(bugs, profiles).compared.filter(
   ({ id }) => !withManyFairRuns.includes(id) && figures.some((one) => one.id === id && one.after.distinct <= statesMax),
 )
 
 test.each(small)("the versions that have $id are those of its entry, or the entry says why not", (bug) => {
   const mine = profiles.filter(({ system }) => system === bug.model)
-  const { cells } = matrixRow(bug, mine, systems, { root: packageRoot })
-  const marks = Object.fromEntries(cells.map((cell) => [cell.profile, agreement(cell)]))
+  const { cells } = searchMatrixRow(bug, mine, systems, { root: packageRoot })
+  const marks = Object.fromEntries(cells.map((cell) => [cell.profile, compareWithEntry(cell)]))
   const known = ["agrees", "explained"]
   expect(Object.entries(marks).filter(([, mark]) => !known.includes(mark))).toEqual([])
   expect(Object.keys(marks)).toEqual(mine.map(({ name }) => name))

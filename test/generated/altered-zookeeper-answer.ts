@@ -1,21 +1,21 @@
-import { newRandom, type Random } from "../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../src/commands/vectors/vector.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 import { sessionId } from "./zookeeper-log.ts"
 
-type Change = (event: ZooKeeperEvent, random: Random) => readonly ZooKeeperEvent[] | undefined
+type Change = (event: ZooKeeperEvent, random: SeededRandom) => readonly ZooKeeperEvent[] | undefined
 
-const near = (number: unknown, { below }: Random): number =>
+const near = (number: unknown, { below }: SeededRandom): number =>
   Math.max(0, (number as number) + ([-2, -1, 1][below(3)] as number))
 
 const inStat =
-  (field: string, changed: (old: unknown, random: Random) => unknown): Change =>
+  (field: string, changed: (old: unknown, random: SeededRandom) => unknown): Change =>
   (event, random) => {
     const stat = event.stat as ZooKeeperEvent | undefined
     return stat && [{ ...event, stat: { ...stat, [field]: changed(stat[field], random) } }]
   }
 
 const inField =
-  (field: string, changed: (old: never, random: Random) => unknown): Change =>
+  (field: string, changed: (old: never, random: SeededRandom) => unknown): Change =>
   (event, random) =>
     event[field] === undefined || event.type === "event"
       ? undefined

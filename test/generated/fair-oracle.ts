@@ -1,4 +1,4 @@
-import { dataText, sameData } from "../../src/engine/data.ts"
+import { sameData, toCanonicalJson } from "../../src/engine/data.ts"
 import type { EnabledStep, Model } from "../../src/engine/model.ts"
 import type { AfterHealing } from "../../src/engine/property.ts"
 import { enabledSteps, initialState, take } from "../../src/engine/walk.ts"
@@ -22,7 +22,7 @@ function graphOf<S extends object>(model: Model<S>): readonly Node<S>[] {
   const nodes: Node<S>[] = []
   const numberOf = new Map<string, number>()
   const add = (state: S, depth: number): number => {
-    const text = dataText(state)
+    const text = toCanonicalJson(state)
     const known = numberOf.get(text)
     if (known !== undefined) return known
     numberOf.set(text, nodes.length)
@@ -34,7 +34,7 @@ function graphOf<S extends object>(model: Model<S>): readonly Node<S>[] {
     const edges = taken.map(({ step, after }) => ({ step, after, to: add(after, node.depth + 1) }))
     node.edges = edges
       .filter(({ step, after }) => isFair(step) && !sameData(after, node.state))
-      .map(({ step, to }) => ({ to, step: `${step.action} ${dataText(step.choice)}` }))
+      .map(({ step, to }) => ({ to, step: `${step.action} ${toCanonicalJson(step.choice)}` }))
   }
   return nodes
 }

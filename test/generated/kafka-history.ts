@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../src/commands/vectors/vector.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
@@ -53,7 +53,7 @@ export function* kafkaHistory({
   }
 }
 
-function answerTo({ value, offset }: Open, log: string[], lost: number, random: Random): Event {
+function answerTo({ value, offset }: Open, log: string[], lost: number, random: SeededRandom): Event {
   const isLost = random.below(1_000) < lost * 1_000
   if (value !== null && (!isLost || random.below(2) === 0)) log.push(value)
   if (isLost) return { type: "info", error: "REQUEST_TIMED_OUT" }

@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../src/commands/vectors/vector.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** Makes a history wrong in one place. Returns nothing where it has no such place. */
@@ -21,7 +21,7 @@ function operationsIn(events: readonly ZooKeeperEvent[]): readonly Operation[] {
   })
 }
 
-function pick<T>(random: Random, some: readonly T[]): T | undefined {
+function pick<T>(random: SeededRandom, some: readonly T[]): T | undefined {
   return some[random.below(Math.max(some.length, 1))]
 }
 

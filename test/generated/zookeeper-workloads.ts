@@ -1,10 +1,10 @@
-import type { Random } from "../../src/commands/vectors/vector.ts"
+import type { SeededRandom } from "../../src/commands/vectors/vector.ts"
 import { parentOf } from "../../src/model/zookeeper/data/tree.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** What a client knows when it generates its next request. */
 export interface Drawing {
-  readonly random: Random
+  readonly random: SeededRandom
   /** Data that nobody has written yet. */
   readonly value: string
   /** The sequential nodes that its session has created and not yet asked to delete. */

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../properties/systems.ts"
-import { affectedIn, hasBug } from "../../src/formats/spec/affected.ts"
+import { hasBug, parseAffected } from "../../src/formats/spec/affected.ts"
 import { readBugs } from "../../src/formats/spec/bugs.ts"
 import { profileChoices } from "../../src/formats/spec/choices.ts"
-import { formerAt, readHistories } from "../../src/formats/spec/history.ts"
+import { findFormerBehaviour, readHistories } from "../../src/formats/spec/history.ts"
 import { readProfiles } from "../../src/formats/spec/profiles.ts"
 import { compareVersions } from "../../src/formats/spec/versions.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
@@ -59,7 +59,7 @@ test.each(systems.filter(({ profileAt }) => profileAt?.[0] === "kafka"))(
   (system) => {
     const profiles = readProfiles(packageRoot, systems, system)
     const rulesAt = (version = "") =>
-      profileChoices(system).map(({ id }) => [id, formerAt(histories.get(id) ?? [], version)?.is])
+      profileChoices(system).map(({ id }) => [id, findFormerBehaviour(histories.get(id) ?? [], version)?.is])
     for (const release of releases.filter((one) => compareVersions(one, system.endsWith?.version ?? "99.0") < 0)) {
       const profile = profiles.findLast(({ version }) => compareVersions(version, release) <= 0)
       expect(rulesAt(profile?.version), release).toEqual(rulesAt(release))
@@ -74,8 +74,8 @@ test("an entry and the history of its rule name the same releases", () => {
     .flatMap((bug) => {
       const own = all.filter(({ choice, see }) => choice in bug.choice && [bug.id, ...(bug.also ?? [])].includes(see))
       const hasRules = (release: string) =>
-        own.every(({ choice, history }) => formerAt(history, release)?.is === bug.choice[choice])
-      const differs = (release: string) => hasRules(release) !== hasBug(affectedIn(bug) ?? "none", release)
+        own.every(({ choice, history }) => findFormerBehaviour(history, release)?.is === bug.choice[choice])
+      const differs = (release: string) => hasRules(release) !== hasBug(parseAffected(bug) ?? "none", release)
       // 3.9 has some old rules without the feature that makes them matter.
       return own.length === 0
         ? []

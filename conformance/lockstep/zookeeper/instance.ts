@@ -1,5 +1,5 @@
 import { runFairly } from "../../../src/engine/healing.ts"
-import { applyStep, changed, type Model } from "../../../src/engine/index.ts"
+import { applyEffect, applyStep, type Model } from "../../../src/engine/index.ts"
 import { zooKeeperConfig } from "../../../src/library/models.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 import type { ZkClientEvent } from "../../../src/model/zookeeper/client/client.ts"
@@ -92,10 +92,10 @@ export class EnsembleInstance {
 
   /** The client does something, the servers come to rest, and the client receives their response. */
   #exchange(send: (draft: ZooKeeperDraft) => void): ZkClientEvent | undefined {
-    this.#settle(changed(this.#state, send))
+    this.#settle(applyEffect(this.#state, send))
     if (!hasIncoming(this.#state, client)) return undefined
     let incoming: ZkClientEvent | undefined
-    this.#state = changed(this.#state, (draft) => {
+    this.#state = applyEffect(this.#state, (draft) => {
       incoming = receive(draft, client)
     })
     return incoming

@@ -1,25 +1,25 @@
 import { systems } from "../../../properties/systems.ts"
-import { movedTo, withoutNeedlessSteps } from "../../../src/commands/check/mixed/blame.ts"
+import { reproduceIn, withoutNeedlessSteps } from "../../../src/commands/check/mixed/blame.ts"
 import { withPromptMessages } from "../../../src/commands/check/mixed/coarser.ts"
-import { newCorpus } from "../../../src/commands/check/mixed/corpus.ts"
-import { jobListOf } from "../../../src/commands/check/mixed/job-list.ts"
+import { newTraceCorpus } from "../../../src/commands/check/mixed/corpus.ts"
+import { createJobList } from "../../../src/commands/check/mixed/job-list.ts"
 import { runsInJob } from "../../../src/commands/check/mixed/jobs.ts"
-import { newParts, type PartName, partNames } from "../../../src/commands/check/mixed/parts.ts"
-import type { Plan } from "../../../src/commands/check/mixed/plan.ts"
-import { resultsOf } from "../../../src/commands/check/mixed/schedule.ts"
-import { planOf } from "../../../src/commands/check/mixed/search.ts"
+import { newParts, partNames, type SearchPartName } from "../../../src/commands/check/mixed/parts.ts"
+import type { SearchPlan } from "../../../src/commands/check/mixed/plan.ts"
+import { runJobs } from "../../../src/commands/check/mixed/schedule.ts"
+import { createPlan } from "../../../src/commands/check/mixed/search.ts"
 import { shrinkFinding } from "../../../src/commands/check/mixed/shrink-cluster.ts"
 import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
 import { type JobOrder, type JobResult, newWorker } from "../../../src/commands/check/mixed/work.ts"
-import { hashOf } from "../../../src/engine/index.ts"
+import { hashName } from "../../../src/engine/index.ts"
 import type { Bug } from "../../../src/formats/spec/bugs.ts"
 import { ruleChoices } from "../../../src/formats/spec/choices.ts"
 import { scenarioFile } from "../../../src/formats/spec/find-scenario.ts"
-import { correctionOf } from "../../../src/formats/spec/known-defects.ts"
-import { type Override, override, overridesOf, parseOverride } from "../../../src/formats/spec/overrides.ts"
-import { readScenario, type Scenario, systemOf } from "../../../src/formats/spec/scenario.ts"
+import { findFix } from "../../../src/formats/spec/known-defects.ts"
+import { applyOverrides, type Override, parseOverride, parseOverrides } from "../../../src/formats/spec/overrides.ts"
+import { findSystem, readScenario, type Scenario } from "../../../src/formats/spec/scenario.ts"
 import type { System } from "../../../src/formats/spec/system.ts"
-import { readStoredTrace, storedTraceNames } from "../../../src/formats/trace/stored.ts"
+import { listStoredTraces, readStoredTrace } from "../../../src/formats/trace/stored.ts"
 import { partAt } from "../../../src/support/validate.ts"
 
 /** The general scenario of each model. */
@@ -59,7 +59,7 @@ const cpuSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().s
 
 /** The rule choices of a bug's entry, and nothing else of it: no size, budget, timing or property. */
 function rulesOf(bug: Bug): Readonly<Record<string, string>> {
-  const beside = ruleChoices(systemOf(bug.document, systems, bug.model))
+  const beside = ruleChoices(findSystem(bug.document, systems, bug.model))
     .filter(({ id, path }) => !ofClients.includes(id) && partAt(bug.config, path) !== undefined)
     .map(({ id, path }) => [id, String(partAt(bug.config, path))])
   return { ...Object.fromEntries(beside), ...bug.choice }
@@ -74,7 +74,7 @@ function tracesOfRules({ id, choice, mended }: Bug, system: System): readonly st
     )
   // The trace of a property may show any current bug.
   const mayShowIt = (name: string): boolean => mended !== undefined && !name.startsWith("bugs/")
-  return storedTraceNames(system.name).filter(
+  return listStoredTraces(system.name).filter(
     (name) => name.endsWith(`/${id}`) || mayShowIt(name) || hasRule(readStoredTrace(name).config),
   )
 }
@@ -82,46 +82,46 @@ function tracesOfRules({ id, choice, mended }: Bug, system: System): readonly st
 /** The general scenario with the rules of a bug, in which that bug is no expected failure. */
 function scenarioWith(bug: Bug): Scenario {
   const file = scenarioFile((hasTransactions(bug) ? transactionScenarios : generalScenarios)[bug.model] ?? "").path
-  const scenario = readScenario(file, systems, { overrides: overridesOf(rulesOf(bug)) })
+  const scenario = readScenario(file, systems, { overrides: parseOverrides(rulesOf(bug)) })
   const listed = [...scenario.knownDefects, ...(scenario.unexcusedDefects ?? [])]
   const knownDefects = listed.filter(({ id }) => id !== bug.id)
   const unexcusedDefects = listed.filter(({ id }) => id === bug.id)
   return { ...scenario, knownDefects, unexcusedDefects }
 }
 
-function directedPlan(bug: Bug, seed: number): Plan {
-  const plan = planOf(scenarioWith(bug), { seed, isEndless: true })
+function directedPlan(bug: Bug, seed: number): SearchPlan {
+  const plan = createPlan(scenarioWith(bug), { seed, isEndless: true })
   return { ...plan, withoutTraces: tracesOfRules(bug, plan.system) }
 }
 
 /** A blind search does not know which rules have changed. */
-const blindPlan = (bug: Bug, seed: number): Plan => ({ ...directedPlan(bug, seed), chosenRules: [] })
+const blindPlan = (bug: Bug, seed: number): SearchPlan => ({ ...directedPlan(bug, seed), chosenRules: [] })
 
 /** Whether `--set` brings a bug back with the rule of an older release. */
 export const hasOldRule = (bug: Bug): boolean =>
   bug.mended === undefined &&
-  ruleChoices(systemOf(bug.document, systems, bug.model)).some(
+  ruleChoices(findSystem(bug.document, systems, bug.model)).some(
     ({ id, labels }) => labels?.[bug.choice[id] ?? ""] === "older",
   )
 
 /** One side of the comparison of the directed search with the undirected one. */
 export function examineOldRule(bug: Bug, seed: number, secondsMax: number, mode: "directed" | "undirected"): Examined {
   const plan = mode === "directed" ? directedPlan(bug, seed) : blindPlan(bug, seed)
-  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax)
+  return examine(plan, findFix(bug, plan.system, plan.config), secondsMax)
 }
 
 /** The search of `check --budget` for a bug of the catalogue, without the traces of its rules. */
 export function examineBug(bug: Bug, seed: number, secondsMax: number): Examined {
   const plan = blindPlan(bug, seed)
-  return examine(plan, correctionOf(bug, plan.system, plan.config), secondsMax, { shrinks: true })
+  return examine(plan, findFix(bug, plan.system, plan.config), secondsMax, { shrinks: true })
 }
 
 /** The same with each part of that search alone. The seconds are those of the part, whether it finds the bug or not. */
 export function examineParts(bug: Bug, seed: number, secondsMax: number): Readonly<Record<string, Examined>> {
   const plan = blindPlan(bug, seed)
-  const correction = correctionOf(bug, plan.system, plan.config)
+  const correction = findFix(bug, plan.system, plan.config)
   // The first part pays for the compiler, so each bug has an order of its own.
-  const order = partNames.toSorted((a, b) => hashOf(bug.id + a) - hashOf(bug.id + b))
+  const order = partNames.toSorted((a, b) => hashName(bug.id + a) - hashName(bug.id + b))
   return Object.fromEntries(
     order.map((part) => {
       const start = cpuSeconds()
@@ -134,26 +134,26 @@ export function examineParts(bug: Bug, seed: number, secondsMax: number): Readon
 /** The search of `check SCENARIO --set RULE=VALUE`, with default options and without the stored traces. */
 export function examineChoice(name: string, set: string, seed: number): Examined {
   const wrong = parseOverride(set)
-  const plan = planOf(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
+  const plan = createPlan(readScenario(scenarioFile(name).path, systems, { overrides: [wrong] }), { seed })
   const value = ruleChoices(plan.system).find(({ id }) => id === wrong.path.join("."))?.values[0]
   return examine({ ...plan, withoutTraces: "all", chosenRules: [] }, [{ ...wrong, value }], Number.POSITIVE_INFINITY)
 }
 
 /** Does the jobs of a plan on one thread, until some steps violate a property that they do not break with the correction. */
 function examine(
-  plan: Plan,
+  plan: SearchPlan,
   correction: readonly Override[],
   secondsMax: number,
-  { part, shrinks }: { readonly part?: PartName; readonly shrinks?: true } = {},
+  { part, shrinks }: { readonly part?: SearchPartName; readonly shrinks?: true } = {},
 ): Examined {
   const { system, config, knownDefects } = plan
-  const withoutBug = newSubjects({ ...plan, config: override(system, config, correction) })
+  const withoutBug = newSubjects({ ...plan, config: applyOverrides(system, config, correction) })
   const shouldStop = (): boolean => cpuSeconds() >= secondsMax
   const judging = { subjects: newSubjects(plan), knownDefects, shouldStop }
-  const only = part && newParts(plan, judging.subjects, newCorpus(plan))[part]
+  const only = part && newParts(plan, judging.subjects, newTraceCorpus(plan))[part]
   const work = newWorker(plan, judging, only && ((number, corrected) => only(number, runsInJob, corrected)))
   // A system without a quorum has only empty jobs in that sweep.
-  const jobs = { ...jobListOf(plan), ...(only && { length: 2_000 }) }
+  const jobs = { ...createJobList(plan), ...(only && { length: 2_000 }) }
   const others: string[] = []
   let runs = 0
   let seconds = 0
@@ -166,12 +166,12 @@ function examine(
     // Any change of a rule can derail a trace of single messages, so shorter and coarser forms of it are tried too.
     const short = withoutNeedlessSteps({ ...judging, shouldStop: () => false }, broken)
     const forms = [broken, short, withPromptMessages(plan, judging.subjects, short)]
-    if (forms.every((form) => movedTo(withoutBug, form, {}) === undefined)) return result
+    if (forms.every((form) => reproduceIn(withoutBug, form, {}) === undefined)) return result
     others.push(broken.violation.property)
     return { ...result, tally: { ...result.tally, broken: null } }
   }
 
-  for (const { tally } of resultsOf(workBeyondOthers, jobs, shouldStop)) {
+  for (const { tally } of runJobs(workBeyondOthers, jobs, shouldStop)) {
     runs += tally.runs + (tally.directedRuns ?? 0)
     if (tally.broken === null) continue
     const shrunk = shrinks && shrinkFinding(plan, { ...judging, shouldStop: () => false }, tally.broken)

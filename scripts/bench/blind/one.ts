@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { compileForRuns } from "../../../src/cli/process/compiler.ts"
-import { type Bug, readEntryOf } from "../../../src/formats/spec/bugs.ts"
+import { type Bug, readBugEntry } from "../../../src/formats/spec/bugs.ts"
 import { invariant } from "../../../src/support/errors.ts"
 import { packageRoot } from "../../../src/support/package-root.ts"
 import { type Examined, examineBug, examineChoice, examineOldRule, examineParts } from "./examine.ts"
@@ -12,7 +12,7 @@ import { type Examined, examineBug, examineChoice, examineOldRule, examineParts 
 const [id = "", seed, last = "", mode] = process.argv.slice(2)
 
 function bugOfId(): Bug {
-  const bug = readEntryOf(id, join(packageRoot, "spec/bugs"))
+  const bug = readBugEntry(id, join(packageRoot, "spec/bugs"))
   invariant(typeof bug !== "string" && "document" in bug, `${id} is a bug of the catalogue`)
   return bug
 }

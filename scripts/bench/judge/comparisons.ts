@@ -1,7 +1,7 @@
 import { closeSync, mkdtempSync, openSync, readdirSync, writeSync } from "node:fs"
 import { join } from "node:path"
 import { upTo } from "../../../src/model/up-to.ts"
-import { grouped } from "../../../src/support/text.ts"
+import { formatNumber } from "../../../src/support/text.ts"
 import { type KafkaLoad, kafkaLines, lateRecord } from "./kafka-lines.ts"
 import { registerLines } from "./register-lines.ts"
 import { lockRecipe, nodeData, zooKeeperLines } from "./zookeeper-lines.ts"
@@ -41,7 +41,7 @@ export const nothing = fileOf(() => lateRecord(0).slice(0, 1))
 
 const kafka = (name: string, load: Omit<KafkaLoad, "operations">, ...sizes: readonly number[]): readonly Comparison[] =>
   sizes.map((operations) => ({
-    name: `Kafka, ${name}, ${grouped(operations)} operations`,
+    name: `Kafka, ${name}, ${formatNumber(operations)} operations`,
     input: fileOf(() => kafkaLines({ ...load, operations })),
     verdict: "allowed",
     beside: "the yardstick",

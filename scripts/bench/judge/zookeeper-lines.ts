@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../src/commands/vectors/vector.ts"
 import { upTo } from "../../../src/model/up-to.ts"
 
 /** A request, and what a correct server does with it. A write gets a zxid, even if it is refused. */
@@ -11,7 +11,7 @@ interface Step {
 }
 
 /** What sessions do. The nodes at `paths` exist before. */
-type Workload = (random: Random) => { readonly paths: readonly string[]; stepOf(session: number): Step }
+type Workload = (random: SeededRandom) => { readonly paths: readonly string[]; stepOf(session: number): Step }
 
 /** Reads, writes and conditional writes of five nodes. */
 export const nodeData: Workload = ({ below }) => {

@@ -1,17 +1,17 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { systems } from "../../../properties/systems.ts"
-import { movedTo } from "../../../src/commands/check/mixed/blame.ts"
-import { jobListOf } from "../../../src/commands/check/mixed/job-list.ts"
-import { planOf } from "../../../src/commands/check/mixed/search.ts"
+import { reproduceIn } from "../../../src/commands/check/mixed/blame.ts"
+import { createJobList } from "../../../src/commands/check/mixed/job-list.ts"
+import { createPlan } from "../../../src/commands/check/mixed/search.ts"
 import { newSubjects } from "../../../src/commands/check/mixed/subjects.ts"
 import { newWorker } from "../../../src/commands/check/mixed/work.ts"
-import { retrace, sample } from "../../../src/engine/index.ts"
+import { retrace, sampleRuns } from "../../../src/engine/index.ts"
 import { readOpenBugs } from "../../../src/formats/spec/bugs.ts"
 import { ruleChoicesIn } from "../../../src/formats/spec/choices.ts"
 import { scenarioFile } from "../../../src/formats/spec/find-scenario.ts"
-import { correctionOf } from "../../../src/formats/spec/known-defects.ts"
-import { override, overridesOf } from "../../../src/formats/spec/overrides.ts"
+import { findFix } from "../../../src/formats/spec/known-defects.ts"
+import { applyOverrides, parseOverrides } from "../../../src/formats/spec/overrides.ts"
 import { readScenario } from "../../../src/formats/spec/scenario.ts"
 import { propertiesByName } from "../../../src/formats/spec/system.ts"
 import { readTrace, type Trace } from "../../../src/formats/trace/read.ts"
@@ -31,7 +31,7 @@ export interface Tried {
 /** A search as a list of trials. Each builds its own models, so it depends on others only through the defects that they met. */
 export interface Trials {
   readonly length: number
-  correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
+  fixedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
   run(number: number, corrected: readonly string[]): Tried
 }
 
@@ -42,8 +42,11 @@ const digestOf = (states: readonly (BigUint64Array | null)[]): bigint =>
 
 /** The jobs of `check NAME --seed SEED`, without the stored traces. */
 export function trialsOfCheck(name: string, seed: number): Trials {
-  const plan = { ...planOf(readScenario(scenarioFile(name).path, systems), { seed }), withoutTraces: "all" } as const
-  const { length, correctedIn } = jobListOf(plan)
+  const plan = {
+    ...createPlan(readScenario(scenarioFile(name).path, systems), { seed }),
+    withoutTraces: "all",
+  } as const
+  const { length, fixedIn } = createJobList(plan)
   let subjects = newSubjects(plan)
   const work = newWorker(plan, { subjects: (...all) => subjects(...all), knownDefects: plan.knownDefects, shouldStop })
 
@@ -59,11 +62,11 @@ export function trialsOfCheck(name: string, seed: number): Trials {
           ? undefined
           : {
               property: broken.violation.property,
-              isBrokenAgain: () => movedTo(newSubjects(plan), broken, {}) !== undefined,
+              isBrokenAgain: () => reproduceIn(newSubjects(plan), broken, {}) !== undefined,
             },
     }
   }
-  return { length, correctedIn, run }
+  return { length, fixedIn, run }
 }
 
 /** Each stored trace has a scenario that was tuned for one rule. A trial follows the trace with the right rules, and makes some runs. */
@@ -79,11 +82,11 @@ export function trialsOfTraces(): Trials {
     const current = ruleChoicesIn(system, config)
       .filter(({ path, labels }) => ["older", "wrong"].includes(labels?.[String(partAt(config, path))] ?? ""))
       .map(({ id, values: [first = ""] }) => [id, first])
-    const released = override(system, config, overridesOf(Object.fromEntries(current)))
-    return override(
+    const released = applyOverrides(system, config, parseOverrides(Object.fromEntries(current)))
+    return applyOverrides(
       system,
       released,
-      defects.flatMap((bug) => correctionOf(bug, system, released)),
+      defects.flatMap((bug) => findFix(bug, system, released)),
     )
   }
 
@@ -94,7 +97,13 @@ export function trialsOfTraces(): Trials {
     const config = withRightRules(trace)
     const model = system.model(config)
     const properties = () => propertiesByName(system, config).filter(({ kind }) => kind !== "sometimes")
-    const runs = sample(model, system.properties(config), { seed: 1, from: 0, to: 8, strategy: "events", shouldStop })
+    const runs = sampleRuns(model, system.properties(config), {
+      seed: 1,
+      from: 0,
+      to: 8,
+      strategy: "events",
+      shouldStop,
+    })
     const violation = retrace(model, properties(), { property: data.property, steps: data.steps }) ?? runs.violation
     return {
       digest: String(digestOf([runs.tally.states])),
@@ -105,5 +114,5 @@ export function trialsOfTraces(): Trials {
       },
     }
   }
-  return { length: files.length, correctedIn: () => [], run }
+  return { length: files.length, fixedIn: () => [], run }
 }

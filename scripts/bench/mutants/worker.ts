@@ -39,7 +39,7 @@ function control(search: Search): readonly Control[] {
   const metIn = new Map<string, number>()
   return Array.from({ length: trials.length }, (_, number) => {
     switches.turnOn(null)
-    const corrected = trials.correctedIn(number, metIn)
+    const corrected = trials.fixedIn(number, metIn)
     const tried = trials.run(number, corrected)
     noteDefects(metIn, tried, number)
     return {
@@ -62,7 +62,7 @@ function attempt(search: Search, controls: readonly Control[], mutant: number, t
   let isChanged = false
   try {
     for (const [number, known] of controls.entries()) {
-      const corrected = trials.correctedIn(number, metIn)
+      const corrected = trials.fixedIn(number, metIn)
       const isSame = !known.differed.includes(mutant) && String(corrected) === String(known.corrected)
       switches.turnOn(mutant)
       const tried = isSame || known.broken !== undefined || left-- <= 0 ? undefined : trials.run(number, corrected)

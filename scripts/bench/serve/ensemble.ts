@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { writeAt } from "../../../conformance/zookeeper/write.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
 import { zookeeperName } from "../../../src/real-servers/zookeeper-server.ts"
-import { grouped } from "../../../src/support/text.ts"
+import { formatNumber } from "../../../src/support/text.ts"
 import { markdown, median } from "../table.ts"
 
 /** `start` starts the servers, and returns their URL. */
@@ -47,8 +47,8 @@ export async function ensembleTable(dist: string, rounds: number): Promise<reado
     ["---", "--:", "--:", "--:"],
     ...rows.map(({ name, times }) => [
       name,
-      grouped(median(times)),
-      `${grouped(Math.min(...times))} to ${grouped(Math.max(...times))}`,
+      formatNumber(median(times)),
+      `${formatNumber(Math.min(...times))} to ${formatNumber(Math.max(...times))}`,
       (median(times) / median(rows[0]?.times ?? [])).toFixed(2),
     ]),
   ])

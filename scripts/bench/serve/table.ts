@@ -7,7 +7,7 @@ import { libraries } from "../../../conformance/clients/libraries.ts"
 import { startHealthyKafka } from "../../../conformance/live/healthy-kafka.ts"
 import { startOtherBroker } from "../../../conformance/servers/other-brokers.ts"
 import { jarsOf } from "../../../src/real-servers/jars.ts"
-import { grouped } from "../../../src/support/text.ts"
+import { formatNumber } from "../../../src/support/text.ts"
 import { writeRequest } from "../../../src/wire/kafka/messages.ts"
 import { writeBatch } from "../../../src/wire/kafka/records.ts"
 
@@ -94,7 +94,7 @@ export async function serveTable(dist: string, rounds: number): Promise<readonly
   const lines = rows.map(([what, unit, other], row) => {
     const pairs = measured.map((one) => one[row] as readonly [number, number]).sort((a, b) => a[0] / a[1] - b[0] / b[1])
     const [ours, theirs] = pairs[Math.floor(rounds / 2)] as readonly [number, number]
-    return `| ${what} | ${grouped(Math.round(ours))} ${unit} | ${other}: ${grouped(Math.round(theirs))} | ${(ours / theirs).toPrecision(2)} |`
+    return `| ${what} | ${formatNumber(Math.round(ours))} ${unit} | ${other}: ${formatNumber(Math.round(theirs))} | ${(ours / theirs).toPrecision(2)} |`
   })
   return ["| What | Three served brokers | Compared with | Ratio |", "|---|--:|---|--:|", ...lines]
 }

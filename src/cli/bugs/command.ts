@@ -1,15 +1,22 @@
 import { join } from "node:path"
-import { catalogueOf } from "../../commands/bugs/catalogue.ts"
-import { type Examined, examine, type Figures, isAsExpected } from "../../commands/bugs/examine.ts"
-import { recordedFigures } from "../../commands/bugs/recorded.ts"
-import { type Bug, type Corpus, entryOf, findEntry, type OutOfScope, readCorpus } from "../../formats/spec/bugs.ts"
+import { buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
+import { type BugFigures, type ExaminedBug, examineBug, isAsExpected } from "../../commands/bugs/examine.ts"
+import { readRecordedFigures } from "../../commands/bugs/recorded.ts"
+import {
+  type Bug,
+  type BugCorpus,
+  findEntry,
+  type OutOfScopeBug,
+  readCorpus,
+  requireBugEntry,
+} from "../../formats/spec/bugs.ts"
 import { readCommonErrors } from "../../formats/spec/common-errors.ts"
-import { defectOf, type Release } from "../../formats/spec/defects.ts"
-import { realServersText } from "../../formats/spec/on-real-servers.ts"
-import { overridesOf } from "../../formats/spec/overrides.ts"
-import { columns, widest } from "../../support/columns.ts"
+import { type ProductRelease, toCatalogueBug } from "../../formats/spec/defects.ts"
+import { formatRealServerResult } from "../../formats/spec/on-real-servers.ts"
+import { parseOverrides } from "../../formats/spec/overrides.ts"
+import { alignColumns, widest } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { parse } from "../input/arguments.ts"
@@ -46,7 +53,7 @@ export function bugs(args: readonly string[], context: Context): number {
   const odd = matrixOptions.find((option) => values[option] !== undefined)
   if (odd !== undefined) throw new QuorateError("USAGE", `bugs: --${odd} is for --matrix`)
   if (releases.length > 0 || words.some((word) => findEntry(word, [...all, ...outOfScope]) === undefined)) {
-    const catalogue = { bugs: catalogueOf(corpus, root), errors: readCommonErrors(root) }
+    const catalogue = { bugs: buildBugCatalogue(corpus, root), errors: readCommonErrors(root) }
     const { lines, json } = answerTo(catalogue, words, releases, values.all === true, io)
     io.out(values.json === true ? JSON.stringify(json, null, 2) : lines.join("\n"))
     return 0
@@ -59,7 +66,7 @@ export function bugs(args: readonly string[], context: Context): number {
 function answerTo(
   catalogue: Catalogue,
   words: readonly string[],
-  releases: readonly Release[],
+  releases: readonly ProductRelease[],
   showsAll: boolean,
   io: Io,
 ): Answer {
@@ -69,25 +76,29 @@ function answerTo(
   return to === undefined ? releaseAnswer(all, from, showsAll, io) : upgradeAnswer(all, from, to, showsAll, io)
 }
 
-function listAll({ bugs: all, outOfScope }: Corpus, isJson: boolean, { io, root }: Context): number {
-  const figures = recordedFigures(root, all)
-  const listed = all.map((bug, index) => ({ ...figures[index], ...defectJson(defectOf(bug)), real: bug.real }))
+function listAll({ bugs: all, outOfScope }: BugCorpus, isJson: boolean, { io, root }: Context): number {
+  const figures = readRecordedFigures(root, all)
+  const listed = all.map((bug, index) => ({ ...figures[index], ...defectJson(toCatalogueBug(bug)), real: bug.real }))
   if (isJson) io.out(JSON.stringify({ bugs: listed, outOfScope }, null, 2))
   else for (const line of [...table(all, figures, io), ...outsideLines(outOfScope, io)]) io.out(line)
   return 0
 }
 
-function reproduce(ids: readonly string[], corpus: Corpus, isJson: boolean, { io, systems }: Context): number {
-  const chosen = ids.map((given) => entryOf(given, corpus))
+function reproduce(ids: readonly string[], corpus: BugCorpus, isJson: boolean, { io, systems }: Context): number {
+  const chosen = ids.map((given) => requireBugEntry(given, corpus))
   const outside = chosen.filter((entry) => "outOfScope" in entry)
-  const examined: Examined[] = []
+  const examined: ExaminedBug[] = []
   for (const bug of chosen.filter((entry) => "document" in entry)) {
     if (io.isInterrupted()) break
-    const one = examine(bug, systems, { shouldStop: io.isInterrupted })
+    const one = examineBug(bug, systems, { shouldStop: io.isInterrupted })
     examined.push(one)
     if (!isJson) for (const line of examinedLines(one, io)) io.out(line)
   }
-  const figures = examined.map((one) => ({ ...one.figures, ...defectJson(defectOf(one.bug)), real: one.bug.real }))
+  const figures = examined.map((one) => ({
+    ...one.figures,
+    ...defectJson(toCatalogueBug(one.bug)),
+    real: one.bug.real,
+  }))
   if (isJson) io.out(JSON.stringify({ bugs: figures, outOfScope: outside }, null, 2))
   else for (const line of outsideLines(outside, io)) io.out(line)
   if (io.isInterrupted()) return exitInterrupted
@@ -95,7 +106,7 @@ function reproduce(ids: readonly string[], corpus: Corpus, isJson: boolean, { io
 }
 
 /** The bugs that the models cannot show, each with the reason. */
-function outsideLines(all: readonly OutOfScope[], io: Io): readonly string[] {
+function outsideLines(all: readonly OutOfScopeBug[], io: Io): readonly string[] {
   if (all.length === 0) return []
   const { strong, faint } = paintFor(io)
   return [
@@ -103,59 +114,61 @@ function outsideLines(all: readonly OutOfScope[], io: Io): readonly string[] {
     `Out of scope: ${all.length}`,
     ...all.flatMap((entry) => [
       strong(entry.id),
-      ...[entry.says, ...remedyTexts(defectOf(entry))].flatMap((text) => wrapped(text, io.width, "  ")),
-      ...wrapped(entry.outOfScope, io.width, "  ").map(faint),
+      ...[entry.says, ...remedyTexts(toCatalogueBug(entry))].flatMap((text) => wrapText(text, io.width, "  ")),
+      ...wrapText(entry.outOfScope, io.width, "  ").map(faint),
     ]),
   ]
 }
 
-function table(all: readonly Bug[], figures: readonly Figures[], io: Io): readonly string[] {
+function table(all: readonly Bug[], figures: readonly BugFigures[], io: Io): readonly string[] {
   const { strong, faint } = paintFor(io)
   const widths = [widest(all.map(({ id }) => id))]
   return [
     ...all.flatMap((bug, index) => {
       const { id, says, property } = bug
-      const { before, after, random } = figures[index] as Figures
+      const { before, after, random } = figures[index] as BugFigures
       const runs =
         random.medianRuns === null ? "seldom found by random runs" : `found in ${runsText(random.medianRuns)}`
       const gone = `${after.verdict === "holds" ? "holds" : `holds to depth ${after.depth}`} with ${currentText(bug)}`
       return [
-        ...columns([[strong(id), `${counted(before.length ?? 0, "step")}, ${runs}`]], { widths }),
-        ...wrapped(says, io.width, "  "),
-        ...wrapped(`Violates ${property}. ${releasesText(defectOf(bug))} The property ${gone}.`, io.width, "  ").map(
-          faint,
-        ),
+        ...alignColumns([[strong(id), `${formatCount(before.length ?? 0, "step")}, ${runs}`]], { widths }),
+        ...wrapText(says, io.width, "  "),
+        ...wrapText(
+          `Violates ${property}. ${releasesText(toCatalogueBug(bug))} The property ${gone}.`,
+          io.width,
+          "  ",
+        ).map(faint),
         ...realLines(bug, io).map(faint),
       ]
     }),
     "",
-    `${counted(all.length, "bug")}. To reproduce one now: ${io.program} bugs ID`,
+    `${formatCount(all.length, "bug")}. To reproduce one now: ${io.program} bugs ID`,
   ]
 }
 
 const realLines = ({ real }: Bug, io: Io): readonly string[] =>
-  real === undefined ? [] : wrapped(realServersText(real), io.width, "  ")
+  real === undefined ? [] : wrapText(formatRealServerResult(real), io.width, "  ")
 
 /** The median over ten seeds. */
-const runsText = (median: number): string => counted(Math.ceil(median), "random run")
+const runsText = (median: number): string => formatCount(Math.ceil(median), "random run")
 
 /** The rules without the bug: the current ones, unless those still have it. */
 function currentText({ mended = {} }: Bug): string {
-  const set = overridesOf(mended).map(({ text }) => text)
+  const set = parseOverrides(mended).map(({ text }) => text)
   return set.length > 0 ? set.join(" and ") : "the current rule"
 }
 
-function examinedLines({ bug, figures, found, pair }: Examined, io: Io): readonly string[] {
+function examinedLines({ bug, figures, found, pair }: ExaminedBug, io: Io): readonly string[] {
   const { strong, good, bad } = paintFor(io)
   const { before, after, random } = figures
-  const set = overridesOf(bug.choice).map(({ text }) => text)
+  const set = parseOverrides(bug.choice).map(({ text }) => text)
   const rules = set.length === 0 ? "the current rules" : set.join(" and ")
-  const length = found === null ? "" : `, in ${counted(found.violation.length, "step")}`
+  const length = found === null ? "" : `, in ${formatCount(found.violation.length, "step")}`
   const mark = isAsExpected(bug, figures) ? good("✓") : bad("✗")
-  const line = (text: string): readonly string[] => wrapped(text, io.width, "  ", "    ")
+  const line = (text: string): readonly string[] => wrapText(text, io.width, "  ", "    ")
   return [
-    ...wrapped(`${bug.id}: ${bug.says}`, io.width).map(strong),
-    ...bug.story.flatMap((sentence) => wrapped(sentence, io.width, "  ")),
+    ...wrapText(`${bug.id}: ${bug.says}`, io.width).map(strong),
+    ...bug.story.flatMap((sentence) => wrapText(sentence, io.width, "  ")),
     "",
     ...line(
       `${mark} With ${rules}: ${before.verdict}, ${bug.property}${length}${before.shortest ? ". No shorter trace exists" : ""}`,
@@ -163,11 +176,13 @@ function examinedLines({ bug, figures, found, pair }: Examined, io: Io): readonl
     ...(found === null
       ? []
       : traceLines({ ...found.violation, model: pair.before.model, isBroken: true }, storyOnly, io)),
-    ...line(`With ${currentText(bug)}: ${after.verdict}, ${counted(after.distinct, "state")} to depth ${after.depth}`),
+    ...line(
+      `With ${currentText(bug)}: ${after.verdict}, ${formatCount(after.distinct, "state")} to depth ${after.depth}`,
+    ),
     random.medianRuns === null
       ? "  Random runs do not find it with most seeds"
       : `  Found in ${runsText(random.medianRuns)} (median of ten seeds)`,
-    ...remedyTexts(defectOf(bug)).flatMap(line),
+    ...remedyTexts(toCatalogueBug(bug)).flatMap(line),
     ...realLines(bug, io),
     "",
   ]

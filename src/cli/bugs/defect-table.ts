@@ -1,9 +1,9 @@
-import { nextFix } from "../../formats/spec/affected.ts"
-import { type Defect, modeOf, modesIn, type Release } from "../../formats/spec/defects.ts"
+import { findNextFix } from "../../formats/spec/affected.ts"
+import { type CatalogueBug, modeOf, modesIn, type ProductRelease } from "../../formats/spec/defects.ts"
 import { harms } from "../../formats/spec/impact.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { columns, widest } from "../../support/columns.ts"
-import { wrapped } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { alignColumns, widest } from "../../support/columns.ts"
+import { wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 /** In characters. The trigger and the workaround share this width, so that lines stay readable on a wide terminal. */
@@ -14,26 +14,27 @@ const workaroundShare = 0.45
 const triggerWidthMin = 34
 
 /** The first later release without a bug. Those of ZooKeeper mode end with that mode. */
-export const fixAfter = (defect: Defect, { version }: Release): string | undefined =>
-  nextFix(defect.releases ?? "none", version) ?? (modeOf(defect) === "zookeeper" ? "4.0.0" : undefined)
+export const fixAfter = (defect: CatalogueBug, { version }: ProductRelease): string | undefined =>
+  findNextFix(defect.releases ?? "none", version) ?? (modeOf(defect) === "zookeeper" ? "4.0.0" : undefined)
 
-const label = ({ id, isPredicted }: Defect): string => (isPredicted ? `${id}?` : id)
+const label = ({ id, isPredicted }: CatalogueBug): string => (isPredicted ? `${id}?` : id)
 
-const heading = (harm: Defect["harm"]): string => (harm === undefined ? "Not modelled, and not ranked" : harms[harm])
+const heading = (harm: CatalogueBug["harm"]): string =>
+  harm === undefined ? "Not modelled, and not ranked" : harms[harm]
 
-function cellsOf(defect: Defect, release: Release): readonly string[] {
+function cellsOf(defect: CatalogueBug, release: ProductRelease): readonly string[] {
   const mode = release.mode === undefined && modesIn(release.version).length > 1 ? modeOf(defect) : undefined
   const only = mode === undefined ? "" : { kraft: "KRaft: ", zookeeper: "ZK: " }[mode]
   return [
     label(defect),
     `${only}${defect.takes ?? defect.says}`,
-    nextFix(defect.releases ?? "none", release.version) ?? (modeOf(defect) === "zookeeper" ? "KRaft" : "none"),
+    findNextFix(defect.releases ?? "none", release.version) ?? (modeOf(defect) === "zookeeper" ? "KRaft" : "none"),
     defect.workaround ?? "-",
   ]
 }
 
 /** A row for each bug, below the heading of its harm. */
-function rows(defects: readonly Defect[], release: Release, io: Io): readonly string[] {
+function rows(defects: readonly CatalogueBug[], release: ProductRelease, io: Io): readonly string[] {
   const { strong, faint } = paintFor(io)
   const idWidth = widest(defects.map(label))
   const fixWidth = 8
@@ -43,16 +44,16 @@ function rows(defects: readonly Defect[], release: Release, io: Io): readonly st
   const widths = [idWidth, takesWidth, fixWidth, room - takesWidth]
   const isNarrow = takesWidth < triggerWidthMin
   const row = (cells: readonly string[]): readonly string[] => {
-    if (isNarrow) return wrapped(cells.filter((cell) => cell !== "").join(" · "), io.width, "  ", "    ")
-    const parts = cells.map((cell, at) => wrapped(cell, widths[at] ?? 0))
+    if (isNarrow) return wrapText(cells.filter((cell) => cell !== "").join(" · "), io.width, "  ", "    ")
+    const parts = cells.map((cell, at) => wrapText(cell, widths[at] ?? 0))
     const lines = Array.from({ length: Math.max(...parts.map(({ length }) => length)) }, (_, at) =>
       parts.map((part) => part[at] ?? ""),
     )
-    return columns(lines, { widths }).map((line) => `  ${line}`)
+    return alignColumns(lines, { widths }).map((line) => `  ${line}`)
   }
   return [
     ...row(["", "Trigger", "Fixed in", "Workaround"]).map(faint),
-    ...[...groupedBy(defects, ({ harm }) => harm)].flatMap(([harm, same]) => [
+    ...[...groupBy(defects, ({ harm }) => harm)].flatMap(([harm, same]) => [
       strong(heading(harm)),
       ...same.flatMap((defect) => row(cellsOf(defect, release))),
     ]),
@@ -60,22 +61,27 @@ function rows(defects: readonly Defect[], release: Release, io: Io): readonly st
 }
 
 /** The bugs that get no row: by name, or only by number. */
-function rest(defects: readonly Defect[], isNamed: boolean, io: Io): readonly string[] {
+function rest(defects: readonly CatalogueBug[], isNamed: boolean, io: Io): readonly string[] {
   if (defects.length === 0) return []
-  const groups = [...groupedBy(defects, ({ harm }) => harm)]
+  const groups = [...groupBy(defects, ({ harm }) => harm)]
   if (isNamed)
     return [
       "Other bugs, by impact:",
       ...groups.flatMap(([harm, same]) =>
-        wrapped(`${heading(harm)}: ${same.map(label).join(", ")}`, io.width, "", "  "),
+        wrapText(`${heading(harm)}: ${same.map(label).join(", ")}`, io.width, "", "  "),
       ),
     ]
   const counts = groups.map(([harm, same]) => `${heading(harm)}: ${same.length}.`)
-  return wrapped(`${defects.length} more. ${counts.join(" ")}`, io.width, "", "  ")
+  return wrapText(`${defects.length} more. ${counts.join(" ")}`, io.width, "", "  ")
 }
 
 /** Known bugs in the given order, in at most `height` lines if possible. As many as fit get a row. */
-export function defectTable(defects: readonly Defect[], release: Release, height: number, io: Io): readonly string[] {
+export function defectTable(
+  defects: readonly CatalogueBug[],
+  release: ProductRelease,
+  height: number,
+  io: Io,
+): readonly string[] {
   const table = (count: number, isNamed: boolean): readonly string[] => [
     ...(count === 0 ? [] : rows(defects.slice(0, count), release, io)),
     ...rest(defects.slice(count), isNamed, io),

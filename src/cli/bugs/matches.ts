@@ -1,11 +1,11 @@
-import { search } from "../../commands/bugs/search.ts"
-import { usualCauses } from "../../commands/bugs/usual-causes.ts"
-import { findEntry, unknownId } from "../../formats/spec/bugs.ts"
+import { searchBugs } from "../../commands/bugs/search.ts"
+import { findUsualCauses } from "../../commands/bugs/usual-causes.ts"
+import { describeUnknownId, findEntry } from "../../formats/spec/bugs.ts"
 import type { CommonError } from "../../formats/spec/common-errors.ts"
-import { affects, type Defect, type Release } from "../../formats/spec/defects.ts"
+import { affects, type CatalogueBug, type ProductRelease } from "../../formats/spec/defects.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { nearest } from "../../support/nearest.ts"
-import { counted, cut, wrapped } from "../../support/text.ts"
+import { findNearest } from "../../support/nearest.ts"
+import { formatCount, truncateLine, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { defectJson, releasesText, workaroundText } from "../print/defect-text.ts"
 import type { Answer } from "./release.ts"
@@ -15,7 +15,7 @@ const shownMax = 6
 
 /** What `bugs` can find. */
 export interface Catalogue {
-  readonly bugs: readonly Defect[]
+  readonly bugs: readonly CatalogueBug[]
   readonly errors: readonly CommonError[]
 }
 
@@ -27,26 +27,26 @@ function matching({ bugs: all, errors: common }: Catalogue, words: readonly stri
   if (first === undefined) return { bugs: named, errors: [] }
   const ids = all.map(({ id }) => id)
   const isLikeId = (word: string): boolean =>
-    /^[a-z]*[-_ ]?\d+$/i.test(word) || (/^\S+-\S+$/.test(word) && nearest(word, ids) !== undefined)
+    /^[a-z]*[-_ ]?\d+$/i.test(word) || (/^\S+-\S+$/.test(word) && findNearest(word, ids) !== undefined)
   const query = unknown.join(" ")
-  const found = unknown.every(isLikeId) ? [] : search(all, query)
-  const errors = usualCauses(common, query)
+  const found = unknown.every(isLikeId) ? [] : searchBugs(all, query)
+  const errors = findUsualCauses(common, query)
   if (found.length + errors.length > 0) return { bugs: [...new Set([...named, ...found])], errors }
   if (unknown.every((word) => isLikeId(word) || /^\S+-\S+$/.test(word)))
-    throw new QuorateError("USAGE", `bugs: ${unknownId(first, all)}`)
+    throw new QuorateError("USAGE", `bugs: ${describeUnknownId(first, all)}`)
   throw new QuorateError(
     "USAGE",
-    `bugs: no known bug or common error matches ${JSON.stringify(cut(query, 80))}. Most errors come from the configuration or the network. Try other words, such as the exception's name alone, or list a release's bugs with --kafka VERSION`,
+    `bugs: no known bug or common error matches ${JSON.stringify(truncateLine(query, 80))}. Most errors come from the configuration or the network. Try other words, such as the exception's name alone, or list a release's bugs with --kafka VERSION`,
   )
 }
 
-const productOf = ({ system }: Defect): Release["product"] => (system === "zookeeper" ? system : "kafka")
+const productOf = ({ system }: CatalogueBug): ProductRelease["product"] => (system === "zookeeper" ? system : "kafka")
 
 /** Null if the affected releases are unknown, or if the bug is in the other product. */
-const isIn = (defect: Defect, release: Release): boolean | null =>
+const isIn = (defect: CatalogueBug, release: ProductRelease): boolean | null =>
   defect.releases === undefined || productOf(defect) !== release.product ? null : affects(defect, release)
 
-function verdictText(defect: Defect, release: Release): string {
+function verdictText(defect: CatalogueBug, release: ProductRelease): string {
   const product = productOf(defect)
   if (product !== release.product) return `This is a ${products[product]} bug; check your release with --${product}.`
   const has = isIn(defect, release)
@@ -58,41 +58,41 @@ function verdictText(defect: Defect, release: Release): string {
 export function matchesAnswer(
   catalogue: Catalogue,
   words: readonly string[],
-  releases: readonly Release[],
+  releases: readonly ProductRelease[],
   showsAll: boolean,
   io: Io,
 ): Answer {
   const { strong, faint } = paintFor(io)
-  const isOwn = (defect: Defect): number => Number(releases.some((release) => affects(defect, release)))
+  const isOwn = (defect: CatalogueBug): number => Number(releases.some((release) => affects(defect, release)))
   const { bugs, errors } = matching(catalogue, words)
   const found = bugs.toSorted((a, b) => isOwn(b) - isOwn(a))
   const shown = showsAll ? found : found.slice(0, errors.length > 0 ? shownMax / 2 : shownMax)
   const more =
     found.length === shown.length
       ? ""
-      : ` --all adds ${counted(found.length - shown.length, "more match", "more matches")}.`
-  const linesOf = (defect: Defect): readonly string[] => {
+      : ` --all adds ${formatCount(found.length - shown.length, "more match", "more matches")}.`
+  const linesOf = (defect: CatalogueBug): readonly string[] => {
     const facts = [
       ...new Set(releases.map((release) => verdictText(defect, release))),
       releasesText(defect),
       ...workaroundText(defect),
     ]
     return [
-      ...wrapped(`${strong(defect.id)}: ${defect.says}`, io.width, "", "  "),
-      ...(defect.symptoms ? wrapped(`Symptoms: ${defect.symptoms.join("; ")}`, io.width, "  ").map(faint) : []),
-      ...wrapped(facts.join(" "), io.width, "  "),
+      ...wrapText(`${strong(defect.id)}: ${defect.says}`, io.width, "", "  "),
+      ...(defect.symptoms ? wrapText(`Symptoms: ${defect.symptoms.join("; ")}`, io.width, "  ").map(faint) : []),
+      ...wrapText(facts.join(" "), io.width, "  "),
       "",
     ]
   }
   const causeLines = errors.flatMap(({ cause, check }) => [
-    ...wrapped(`${strong("Usual cause")}: ${cause}`, io.width, "", "  "),
-    ...wrapped(`What to check: ${check}`, io.width, "  "),
+    ...wrapText(`${strong("Usual cause")}: ${cause}`, io.width, "", "  "),
+    ...wrapText(`What to check: ${check}`, io.width, "  "),
     "",
   ])
   const bugLines = [
     ...(errors.length > 0 ? ["If you have ruled that out, these known bugs have a similar symptom:", ""] : []),
     ...shown.flatMap(linesOf),
-    ...wrapped(`A symptom can have other causes. ${io.program} bugs ID shows one bug.${more}`, io.width).map(faint),
+    ...wrapText(`A symptom can have other causes. ${io.program} bugs ID shows one bug.${more}`, io.width).map(faint),
   ]
   return {
     lines: [...causeLines, ...(found.length > 0 ? bugLines : ["No known bug matches this error."])],

@@ -1,9 +1,16 @@
-import { type Agreement, agreement, type Cell, comparable, matrixRow, type Row } from "../../commands/bugs/matrix.ts"
-import { affectedIn } from "../../formats/spec/affected.ts"
-import { type Corpus, entryOf, idJson } from "../../formats/spec/bugs.ts"
+import {
+  type CellAgreement,
+  compareWithEntry,
+  type MatrixCell,
+  type MatrixRow,
+  searchMatrixRow,
+  selectComparableBugs,
+} from "../../commands/bugs/matrix.ts"
+import { parseAffected } from "../../formats/spec/affected.ts"
+import { type BugCorpus, idJson, requireBugEntry } from "../../formats/spec/bugs.ts"
 import { type Profile, readProfiles } from "../../formats/spec/profiles.ts"
-import { columns, widest } from "../../support/columns.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { alignColumns, widest } from "../../support/columns.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
 import { duration, wholeNumber } from "../input/arguments.ts"
@@ -20,19 +27,19 @@ interface MatrixOptions {
 }
 
 /** `quorate bugs --matrix [ID…]`: which version has which bug, by a search, and compared with the entries. */
-export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOptions, context: Context): number {
+export function matrix(corpus: BugCorpus, ids: readonly string[], options: MatrixOptions, context: Context): number {
   const { io, root, systems } = context
   const maxStates = wholeNumber("max-states", options["max-states"], 1) ?? statesMax
   const budget = duration("budget", options.budget) ?? Number.POSITIVE_INFINITY
   const profiles = readProfiles(root, systems)
-  const chosen = ids.map((id) => entryOf(id, corpus))
+  const chosen = ids.map((id) => requireBugEntry(id, corpus))
   const bugs = ids.length === 0 ? corpus.bugs : chosen.filter((entry) => "document" in entry)
-  const { compared, leftOut: others } = comparable(bugs, profiles)
+  const { compared, leftOut: others } = selectComparableBugs(bugs, profiles)
   const outside = chosen.filter((entry) => "outOfScope" in entry)
   const leftOut = [...others, ...outside.map(({ id, outOfScope }) => ({ id, why: `out of scope: ${outOfScope}` }))]
   const end = io.now() + budget
   const say = options.json === true ? () => undefined : io.out
-  const rows: Row[] = []
+  const rows: MatrixRow[] = []
   const versioned = systems.filter(({ name }) => compared.some(({ model }) => model === name))
   for (const { name } of versioned) {
     const mine = profiles.filter(({ system }) => system === name)
@@ -40,7 +47,7 @@ export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOp
     const width = widest(those.map(({ id }) => id))
     for (const line of [...(rows.length === 0 ? [] : [""]), header(mine, width)]) say(line)
     for (const bug of those) {
-      const row = matrixRow(bug, mine, systems, {
+      const row = searchMatrixRow(bug, mine, systems, {
         root,
         maxStates,
         memoryLeft: (needed) => {
@@ -55,7 +62,7 @@ export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOp
       rows.push(row)
     }
   }
-  const marks = rows.flatMap(({ cells }) => cells.map(agreement))
+  const marks = rows.flatMap(({ cells }) => cells.map(compareWithEntry))
   if (options.json === true) io.out(JSON.stringify(matrixJson(rows, profiles, leftOut, corpus), null, 2))
   else
     for (const line of [...remarks(rows, io), ...leftOutLines(leftOut, io), ...summary(rows, profiles, marks)])
@@ -66,11 +73,11 @@ export function matrix(corpus: Corpus, ids: readonly string[], options: MatrixOp
 }
 
 /** The results that call for a correction of an entry. */
-const wrong: readonly Agreement[] = ["differs", "needless", "unsaid"]
+const wrong: readonly CellAgreement[] = ["differs", "needless", "unsaid"]
 
 const columnWidth = 6
 const signs = { found: "●", holds: "·", bounded: "~", impossible: " ", open: "?" } as const satisfies Record<
-  Cell["verdict"],
+  MatrixCell["verdict"],
   string
 >
 const flags = {
@@ -80,11 +87,11 @@ const flags = {
   needless: "!",
   unsaid: "!",
   undecided: "",
-} as const satisfies Record<Agreement, string>
+} as const satisfies Record<CellAgreement, string>
 
 /** Each row is printed as soon as it is searched, so the widths are fixed before. */
 const matrixLine = (label: string, width: number, cells: readonly string[]): string =>
-  columns([[label, ...cells]], { widths: [width + 2, ...cells.map(() => columnWidth)], gap: "" }).join("")
+  alignColumns([[label, ...cells]], { widths: [width + 2, ...cells.map(() => columnWidth)], gap: "" }).join("")
 
 /** The versions of a system, as the heads of the columns. */
 const header = (profiles: readonly Profile[], width: number): string =>
@@ -100,18 +107,18 @@ function column({ name }: Profile, all: readonly Profile[]): string {
   return all.every((one) => one.name.startsWith(prefix)) ? name.slice(prefix.length) : name
 }
 
-function rowLine({ bug, cells }: Row, profiles: readonly Profile[], width: number, io: Io): string {
+function rowLine({ bug, cells }: MatrixRow, profiles: readonly Profile[], width: number, io: Io): string {
   const { strong } = paintFor(io)
   const signOf = ({ name }: Profile): string => {
     const cell = cells.find(({ profile }) => profile === name)
-    return cell === undefined ? "" : `${signs[cell.verdict]}${flags[agreement(cell)]}`
+    return cell === undefined ? "" : `${signs[cell.verdict]}${flags[compareWithEntry(cell)]}`
   }
   return matrixLine(strong(bug.id), width, profiles.map(signOf))
 }
 
 function progressOf(id: string, io: Io) {
   let under = ""
-  const tell = (distinct: number): void => io.status(`… ${id} under ${under}: ${counted(distinct, "state")}`)
+  const tell = (distinct: number): void => io.status(`… ${id} under ${under}: ${formatCount(distinct, "state")}`)
   return {
     onSearch: ({ name }: Profile) => {
       under = name
@@ -122,17 +129,17 @@ function progressOf(id: string, io: Io) {
 }
 
 /** The differences between the search and the entries, with the explanations that the entries give. */
-function remarks(rows: readonly Row[], io: Io): readonly string[] {
+function remarks(rows: readonly MatrixRow[], io: Io): readonly string[] {
   const lines = rows.flatMap(({ bug, cells }) =>
     cells.flatMap((cell) => {
       const says = remark(cell)
-      return says === undefined ? [] : wrapped(`${bug.id} in ${cell.profile}: ${says}`, io.width, "  ", "    ")
+      return says === undefined ? [] : wrapText(`${bug.id} in ${cell.profile}: ${says}`, io.width, "  ", "    ")
     }),
   )
   const unsaid = rows
-    .filter(({ bug }) => affectedIn(bug) === undefined)
+    .filter(({ bug }) => parseAffected(bug) === undefined)
     .flatMap(({ bug }) =>
-      wrapped(
+      wrapText(
         `${bug.id}: \`affected\` and \`fixed\` name no releases by number; add \`versions\``,
         io.width,
         "  ",
@@ -142,9 +149,9 @@ function remarks(rows: readonly Row[], io: Io): readonly string[] {
   return [...(lines.length + unsaid.length === 0 ? [] : ["", "Where search and entries differ"]), ...lines, ...unsaid]
 }
 
-function remark(cell: Cell): string | undefined {
+function remark(cell: MatrixCell): string | undefined {
   const { because } = cell
-  switch (agreement(cell)) {
+  switch (compareWithEntry(cell)) {
     case "agrees":
     case "unsaid":
       return undefined
@@ -159,16 +166,16 @@ function remark(cell: Cell): string | undefined {
   }
 }
 
-function outcome({ verdict, length, depth, states, affected }: Cell): string {
+function outcome({ verdict, length, depth, states, affected }: MatrixCell): string {
   const claim = affected ? "has it" : "does not have it"
   const said = affected === null ? "" : `, although the entry says that this version ${claim}`
   switch (verdict) {
     case "found":
-      return `found in ${counted(length ?? 0, "step")}${affected === true ? "" : said}`
+      return `found in ${formatCount(length ?? 0, "step")}${affected === true ? "" : said}`
     case "holds":
-      return `not found in up to ${counted(depth - 1, "step")} (${counted(states, "state")})${affected === false ? "" : said}`
+      return `not found in up to ${formatCount(depth - 1, "step")} (${formatCount(states, "state")})${affected === false ? "" : said}`
     case "bounded":
-      return `not found in up to ${counted(depth - 1, "step")}; there the search reached the limit of ${counted(states, "state")}`
+      return `not found in up to ${formatCount(depth - 1, "step")}; there the search reached the limit of ${formatCount(states, "state")}`
     case "impossible":
       return `the scenario cannot be built with its rules${affected === false ? "" : said}`
     case "open":
@@ -184,9 +191,13 @@ interface LeftOut {
 const leftOutLines = (leftOut: readonly LeftOut[], io: Io): readonly string[] =>
   leftOut.length === 0
     ? []
-    : ["", "Left out", ...leftOut.flatMap(({ id, why }) => wrapped(`${id}: ${why}`, io.width, "  "))]
+    : ["", "Left out", ...leftOut.flatMap(({ id, why }) => wrapText(`${id}: ${why}`, io.width, "  "))]
 
-function summary(rows: readonly Row[], profiles: readonly Profile[], marks: readonly Agreement[]): readonly string[] {
+function summary(
+  rows: readonly MatrixRow[],
+  profiles: readonly Profile[],
+  marks: readonly CellAgreement[],
+): readonly string[] {
   const searches = rows
     .flatMap(({ cells }) => cells)
     .filter(({ sameAs, verdict }) => sameAs === null && verdict !== "open" && verdict !== "impossible")
@@ -196,7 +207,7 @@ function summary(rows: readonly Row[], profiles: readonly Profile[], marks: read
     "",
     "● found  · not found, in up to two steps more than the bug needs  ~ not searched that far  ? not searched",
     "! contradicts the entry  * contradicts the entry, which explains why",
-    `${counted(rows.length, "bug")} in ${counted(releases(profiles).length, "version")}, by ${counted(searches.length, "search", "searches")}: ${counted(unexplained, "unexplained difference")}, ${undecided} undecided`,
+    `${formatCount(rows.length, "bug")} in ${formatCount(releases(profiles).length, "version")}, by ${formatCount(searches.length, "search", "searches")}: ${formatCount(unexplained, "unexplained difference")}, ${undecided} undecided`,
   ]
 }
 
@@ -205,7 +216,12 @@ const releases = (profiles: readonly Profile[]): readonly Pick<Profile, "name" |
   ...new Map(profiles.map(({ name, version }) => [name, { name, version }])).values(),
 ]
 
-function matrixJson(rows: readonly Row[], profiles: readonly Profile[], leftOut: readonly LeftOut[], corpus: Corpus) {
+function matrixJson(
+  rows: readonly MatrixRow[],
+  profiles: readonly Profile[],
+  leftOut: readonly LeftOut[],
+  corpus: BugCorpus,
+) {
   return {
     profiles: releases(profiles),
     bugs: rows.map(({ bug, cells }) => ({
@@ -213,8 +229,8 @@ function matrixJson(rows: readonly Row[], profiles: readonly Profile[], leftOut:
       property: bug.property,
       affected: bug.affected,
       fixed: bug.fixed,
-      cells: cells.map((cell) => ({ ...cell, agreement: agreement(cell) })),
+      cells: cells.map((cell) => ({ ...cell, agreement: compareWithEntry(cell) })),
     })),
-    leftOut: leftOut.map(({ id, why }) => ({ ...idJson(entryOf(id, corpus)), why })),
+    leftOut: leftOut.map(({ id, why }) => ({ ...idJson(requireBugEntry(id, corpus)), why })),
   }
 }

@@ -3,15 +3,15 @@ import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
-import { catalogueOf } from "../../commands/bugs/catalogue.ts"
-import { search } from "../../commands/bugs/search.ts"
+import { buildBugCatalogue } from "../../commands/bugs/catalogue.ts"
+import { searchBugs } from "../../commands/bugs/search.ts"
 import { findEntry, readCorpus } from "../../formats/spec/bugs.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const run = (line: string, width = 120) => quorate(packageRoot, line.split(" "), { width }, undefined, systems)
 const json = (line: string) => JSON.parse(run(`${line} --json`).out)
 const ids = (list: readonly { id: string; name?: string }[]) => list.map(({ id, name }) => name ?? id)
-const all = catalogueOf(readCorpus(join(packageRoot, "spec/bugs")), packageRoot)
+const all = buildBugCatalogue(readCorpus(join(packageRoot, "spec/bugs")), packageRoot)
 
 describe("the defects of a release", () => {
   test.each([
@@ -79,7 +79,7 @@ test.each([
   ["hanging transaction", "KAFKA-20734"],
   ["INFO Partition [a,3] on broker 5: Cached zkVersion [66] not equal to that in zookeeper", "KAFKA-1382"],
 ])("%s finds %s among the first three", (query, id) => {
-  expect(ids(search(all, query)).slice(0, 3)).toContain(id)
+  expect(ids(searchBugs(all, query)).slice(0, 3)).toContain(id)
 })
 
 test.each([

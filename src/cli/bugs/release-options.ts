@@ -1,7 +1,7 @@
-import { type Mode, modesIn, type Release } from "../../formats/spec/defects.ts"
-import { profileNames } from "../../formats/spec/profiles.ts"
-import { releaseNamed } from "../../formats/spec/release-names.ts"
-import { compareVersions, lineOf } from "../../formats/spec/versions.ts"
+import { modesIn, type ProductRelease, type ReleaseMode } from "../../formats/spec/defects.ts"
+import { listProfileNames } from "../../formats/spec/profiles.ts"
+import { parseReleaseName } from "../../formats/spec/release-names.ts"
+import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { modeNames } from "../print/defect-text.ts"
 
@@ -20,12 +20,12 @@ interface Values {
 
 export const products = { kafka: "Kafka", zookeeper: "ZooKeeper" } as const
 
-export const releaseName = ({ product, version, mode }: Release): string =>
+export const releaseName = ({ product, version, mode }: ProductRelease): string =>
   `${products[product]} ${version}${mode === undefined ? "" : ` with ${modeNames[mode]}`}`
 
 /** A bug id such as KAFKA-7128 is no release, and neither is an error message that begins with one. */
 function isRelease(text: string): boolean {
-  const { product = "kafka", version = "" } = releaseNamed(text) ?? {}
+  const { product = "kafka", version = "" } = parseReleaseName(text) ?? {}
   return Object.hasOwn(products, product) && version.includes(".") && !/\d \w+ \w/.test(text)
 }
 
@@ -38,7 +38,11 @@ export function releasesIn(
   { kafka, zookeeper, mode }: Values,
   positionals: readonly string[],
   root: string,
-): { readonly releases: readonly Release[]; readonly words: readonly string[]; readonly texts: readonly string[] } {
+): {
+  readonly releases: readonly ProductRelease[]
+  readonly words: readonly string[]
+  readonly texts: readonly string[]
+} {
   if (kafka && zookeeper) refuse("expected --kafka or --zookeeper, found both. Ask about one at a time")
   if (mode !== undefined && !kafka) refuse("--mode is for --kafka")
   const given = kafka ?? zookeeper
@@ -51,7 +55,7 @@ export function releasesIn(
   const versions = texts.map((text) => known(text, product, root))
   if (versions.length > 2) refuse(`expected one release, or two for an upgrade, found ${versions.length}`)
   const wanted = mode === undefined ? undefined : modeFor(mode, versions[0] ?? "")
-  const releases = versions.map((version, at): Release => {
+  const releases = versions.map((version, at): ProductRelease => {
     // MSK's versions name the mode. An upgrade to 4.0 includes the migration to KRaft.
     const own = wanted ?? (/\.kraft\b/i.test(texts[at] ?? "") ? "kraft" : undefined)
     return { product, version, mode: modesIn(version).find((one) => one === own) }
@@ -59,7 +63,7 @@ export function releasesIn(
   return { releases, words, texts }
 }
 
-const modeFor = (text: string, version: string): Mode =>
+const modeFor = (text: string, version: string): ReleaseMode =>
   modesIn(version).find((one) => one === text.toLowerCase()) ??
   refuse(`--mode: expected ${modesIn(version).join(" or ")} for Kafka ${version}, found ${text}`)
 
@@ -67,19 +71,19 @@ const modeFor = (text: string, version: string): Mode =>
 const lastLines = ["0.11.0", "1.1", "2.8", "3.9"]
 
 /** Parses and validates a version. A release line such as 3.9 means its first release, 3.9.0. */
-function known(text: string, product: Release["product"], root: string): string {
-  const { version = "", product: named = product } = releaseNamed(text) ?? {}
+function known(text: string, product: ProductRelease["product"], root: string): string {
+  const { version = "", product: named = product } = parseReleaseName(text) ?? {}
   if (!version.includes(".") || named !== product)
     refuse(
       `--${product}: expected a release such as 3.9.1, found ${text}. ${products[product]} logs its version at start-up`,
     )
-  const lines = profileNames(root).flatMap((name) =>
-    name.startsWith(product) ? lineOf(name.slice(product.length + 1)) : [],
+  const lines = listProfileNames(root).flatMap((name) =>
+    name.startsWith(product) ? releaseLineOf(name.slice(product.length + 1)) : [],
   )
   const first = lines[0] ?? "0.0"
   const last = lines.at(-1) ?? "0.0"
   const end = lastLines.find((one) => product === "kafka" && one.split(".")[0] === version.split(".")[0]) ?? last
-  if (compareVersions(version, first) < 0 || compareVersions(lineOf(version), end) > 0)
+  if (compareVersions(version, first) < 0 || compareVersions(releaseLineOf(version), end) > 0)
     refuse(`--${product}: expected a release of Apache ${products[product]} from ${first} to ${last}, found ${text}`)
   return version.split(".").length === 2 ? `${version}.0` : version
 }

@@ -3,9 +3,9 @@ import { type Entry, fileBytesMax, type Note, recordsIn } from "../../commands/c
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { dotted, type Path, refusal } from "../../support/problem.ts"
-import { finding } from "../../support/shape.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
+import { describeFound } from "../../support/shape.ts"
 import { isMap } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import { parseText, type SpecDocument } from "../../support/yaml/document.ts"
@@ -31,7 +31,7 @@ export class Config {
     if (this.has("format")) throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
     const unknown = Object.keys(data).find((key) => !keys.includes(key))
     if (unknown !== undefined)
-      throw this.errorAt([unknown], `expected a known option${suggestion(flagOf(unknown), keys)}`)
+      throw this.errorAt([unknown], `expected a known option${formatSuggestion(flagOf(unknown), keys)}`)
     const flags = Object.entries(chaosFlags).filter(([flag]) => flag !== "records" && this.has(flag))
     this.values = Object.fromEntries(flags.map(([flag, kind]) => [flag, this.#flag(flag, kind)]))
   }
@@ -40,10 +40,10 @@ export class Config {
     return this.#at([key]) !== undefined
   }
 
-  errorAt(path: Path, says: string): QuorateError {
+  errorAt(path: DataPath, says: string): QuorateError {
     const { file, place } = this.#document
-    return refusal("BAD_SPEC", file, [
-      { ...place(path, "key"), says: path.length > 0 ? `${dotted(path)}: ${says}` : says },
+    return inputError("BAD_SPEC", file, [
+      { ...place(path, "key"), says: path.length > 0 ? `${formatPath(path)}: ${says}` : says },
     ])
   }
 
@@ -57,7 +57,7 @@ export class Config {
   }
 
   /** Takes files, a list of records, or a map from topics to either. */
-  records(note: Note, path: Path = ["records"]): readonly RecordSet[] {
+  records(note: Note, path: DataPath = ["records"]): readonly RecordSet[] {
     const given = this.#at(path)
     const items = this.#items(path)
     const { file, place } = this.#document
@@ -90,7 +90,7 @@ export class Config {
   }
 
   /** A single value as it was typed: `3.10` is not `3.1`, and `{port}` is not a map. */
-  #text(path: Path): string {
+  #text(path: DataPath): string {
     const given = this.#at(path)
     if (typeof given !== "object") return this.#document.typed(path) ?? `${given}`
     const [, placeholder] = /^\{"([\w-]+)":null\}$/.exec(JSON.stringify(given)) ?? []
@@ -99,7 +99,7 @@ export class Config {
   }
 
   /** Numbers keep their digits. One that JSON does not allow, such as 007, becomes a string. */
-  #json(path: Path): string {
+  #json(path: DataPath): string {
     const given = this.#at(path)
     if (Array.isArray(given)) return `[${this.#items(path).map((item) => this.#json(item))}]`
     if (isMap(given))
@@ -110,12 +110,12 @@ export class Config {
   }
 
   /** A single value counts as a list of one. */
-  #items(path: Path): readonly Path[] {
+  #items(path: DataPath): readonly DataPath[] {
     const given = this.#at(path)
     return Array.isArray(given) ? given.map((_, index) => [...path, index]) : [path]
   }
 
-  #at(path: Path): unknown {
+  #at(path: DataPath): unknown {
     return partAt(this.#document.data, path)
   }
 
@@ -123,8 +123,8 @@ export class Config {
     return isAbsolute(file) ? file : join(dirname(this.#document.file), file)
   }
 
-  #unexpected(path: Path, expected: string): QuorateError {
-    return this.errorAt(path, `expected ${expected}, found ${finding(this.#at(path))}`)
+  #unexpected(path: DataPath, expected: string): QuorateError {
+    return this.errorAt(path, `expected ${expected}, found ${describeFound(this.#at(path))}`)
   }
 }
 

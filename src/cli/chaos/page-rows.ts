@@ -1,8 +1,8 @@
 import type { RunTimeline, RunTimelineEntry } from "../../commands/chaos/types.ts"
 import type { Bar, DrawnTimeline, TimelineRow } from "../../page/chaos/data.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { printable } from "../../support/printable.ts"
-import { cut } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { truncateLine } from "../../support/text.ts"
 
 type Event = Omit<RunTimelineEntry, "kind"> & Pick<TimelineRow, "kind">
 
@@ -15,17 +15,17 @@ const lineMax = 1000
 export function drawnTimeline(timeline: RunTimeline, violation?: string): DrawnTimeline {
   const events = withWaits(folded(eventsOf(timeline, violation)))
   const bars = barsByRow(events)
-  const logs = groupedBy(timeline.log, (line) => events.findLast(({ kind, at }) => kind !== "wait" && at <= line.at))
+  const logs = groupBy(timeline.log, (line) => events.findLast(({ kind, at }) => kind !== "wait" && at <= line.at))
   const rows = events.map((event, index) => ({
     ...event,
-    says: printable(event.says),
+    says: escapeControlCharacters(event.says),
     bars: bars[index] ?? [],
     log: (logs.get(event) ?? []).map((one) => ({
       ...one,
-      line: cut(printable(one.line.replaceAll("\t", "    ")), lineMax),
+      line: truncateLine(escapeControlCharacters(one.line.replaceAll("\t", "    ")), lineMax),
     })),
   }))
-  return { lanes: timeline.lanes, record: timeline.record && printable(timeline.record), rows }
+  return { lanes: timeline.lanes, record: timeline.record && escapeControlCharacters(timeline.record), rows }
 }
 
 /** The entries in order, with the start and the end of the run, and the end of each long fault. */
@@ -50,7 +50,7 @@ function eventsOf({ entries, seconds }: RunTimeline, violation: string | undefin
 /** Retries repeat the same errors. Each gets one row, until an event of another kind comes between. */
 function folded(events: readonly Event[]): readonly Event[] {
   let stretch = 0
-  const groups = groupedBy(events, ({ kind, says }) => {
+  const groups = groupBy(events, ({ kind, says }) => {
     if (kind === "error") return `${stretch} ${says}`
     stretch += 1
     return stretch

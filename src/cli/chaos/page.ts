@@ -3,9 +3,9 @@ import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import type { RunEvidence } from "../../commands/chaos/types.ts"
 import { chaosWords, effortOf } from "../../commands/chaos/words.ts"
 import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { printable } from "../../support/printable.ts"
-import { counted, grouped } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount, formatNumber } from "../../support/text.ts"
 import { drawnTimeline } from "./page-rows.ts"
 
 /** The page of a report. `replayCommands` has one command for each failure, in the report's order. */
@@ -18,12 +18,12 @@ export function chaosPage(report: ReportOf, source: string, replayCommands: read
     title: `${report.verdict} · Quorate`,
     verdict,
     isBroken: report.verdict === "violated",
-    says: printable(says),
+    says: escapeControlCharacters(says),
     notes: [
       ...doubts.filter((doubt) => doubt !== says).map((doubt) => `Also: ${doubt}`),
       ...notes.map((note) => `Note: ${note}`),
       effortOf(report),
-    ].map(printable),
+    ].map(escapeControlCharacters),
     source,
     runs: failure ? failures.map((one, index) => failedRun(one, replayCommands[index])) : undecidedRuns(report),
     tallies: [propertyTally(report, failures), outputTally(report), faultTally(report)].filter(
@@ -37,11 +37,11 @@ function failedRun(failure: FailureOf, replayCommand: string | undefined): Shown
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
   return {
-    title: printable(`${property}${plan.length > 0 ? ` after ${faults}` : ""}: ${says}`),
-    story: story.map(printable),
+    title: escapeControlCharacters(`${property}${plan.length > 0 ? ` after ${faults}` : ""}: ${says}`),
+    story: story.map(escapeControlCharacters),
     facts: [
       { name: "The usual fix", says: cure },
-      { name: "Faults", says: `${faults}${shrunk}. Reproduced in ${repeats} of ${counted(reruns, "rerun")}.` },
+      { name: "Faults", says: `${faults}${shrunk}. Reproduced in ${repeats} of ${formatCount(reruns, "rerun")}.` },
       { name: "Run again", says: replayCommand, isCode: true },
       ...logFacts(failure),
     ],
@@ -57,14 +57,18 @@ function undecidedRuns(report: ReportOf): readonly ShownRun[] {
 
 /** A timeline has the lines of the excerpt already. */
 const logFacts = ({ logs, excerpt, timeline }: RunEvidence): ShownRun["facts"] => [
-  { name: "Relevant log lines", says: timeline ? undefined : excerpt?.map(printable).join("\n"), isCode: true },
+  {
+    name: "Relevant log lines",
+    says: timeline ? undefined : excerpt?.map(escapeControlCharacters).join("\n"),
+    isCode: true,
+  },
   { name: "Full log", says: logs, isCode: true },
 ]
 
 function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): Tally {
   const rows = Object.keys(checks).map((name) => ({
     name: failures.some(({ promise }) => promise === name) ? `✗ ${name}` : name,
-    count: grouped(checks[name] ?? 0),
+    count: formatNumber(checks[name] ?? 0),
     says: descriptionOf(name),
     warning: checks[name] ? undefined : "Nothing to check",
   }))
@@ -74,7 +78,7 @@ function propertyTally({ checks }: ReportOf, failures: readonly FailureOf[]): Ta
 function outputTally({ outputs = {} }: ReportOf): Tally {
   const rows = Object.entries(outputs).map(([name, count]) => ({
     name,
-    count: grouped(count),
+    count: formatNumber(count),
     warning: count > 0 ? undefined : "Stayed empty",
   }))
   return { heads: ["Output", "Records"], rows }
@@ -84,8 +88,8 @@ function outputTally({ outputs = {} }: ReportOf): Tally {
 function faultTally({ fired, unfired = {} }: ReportOf): Tally {
   const injected = Object.keys(fired)
     .filter((kind) => fired[kind])
-    .map((kind) => ({ name: faultLabel(kind), count: grouped(fired[kind] ?? 0), says: descriptionOf(kind) }))
-  const others = [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
+    .map((kind) => ({ name: faultLabel(kind), count: formatNumber(fired[kind] ?? 0), says: descriptionOf(kind) }))
+  const others = [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(([cause, kinds]) => ({
     name: kinds.map(([kind]) => faultLabel(kind)).join(", "),
     count: "0",
     warning: `Never injected: ${cause}`,

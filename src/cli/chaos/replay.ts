@@ -1,7 +1,7 @@
 import type { Note } from "../../commands/chaos/options/records/file.ts"
 import { type GivenOptions, readSaved, unsavedOptions } from "../../commands/chaos/options/saved.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { listed } from "../../support/text.ts"
+import { formatList } from "../../support/text.ts"
 import { type ChaosValues, flagOf } from "./flags.ts"
 import { withoutUnset } from "./options.ts"
 
@@ -31,7 +31,7 @@ export function savedOptions(values: ChaosValues, note: Note): GivenOptions {
   if (values.zookeeper && !options.zookeeper)
     throw new QuorateError("USAGE", `--zookeeper: ${values.replay} is a failure on Kafka. Leave this option out`)
   const missing = needs.map(flagOf).filter((flag) => !(flag in values))
-  const says = `${values.replay} was found with ${listed(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
+  const says = `${values.replay} was found with ${formatList(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
   if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", says)
   if (missing.length > 0) note(says)
   return withoutUnset(options)

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import { savedText } from "../../commands/chaos/options/saved.ts"
 import { chaosLines } from "../../commands/chaos/words.ts"
-import { commandLine } from "../../support/command-line.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import type { Io } from "../io.ts"
 import { type Case, junitXml } from "../print/junit.ts"
 import { writeOutput } from "../print/output-files.ts"
@@ -22,9 +22,9 @@ export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): b
   const shouldSave = values.replay === undefined || values.save !== undefined
   const findings = [report.failure ?? [], report.otherFailures ?? []].flat().map((failure, index): Finding => {
     const saved = shouldSave ? save(failure, index, request, io) : undefined
-    return { ...failure, saved, replay: commandLine(io.program, ...argumentsToReplay(saved)) }
+    return { ...failure, saved, replay: formatCommandLine(io.program, ...argumentsToReplay(saved)) }
   })
-  const source = commandLine("quorate chaos --", ...command)
+  const source = formatCommandLine("quorate chaos --", ...command)
   const isWritten =
     values.junit === undefined ||
     writeOutput(

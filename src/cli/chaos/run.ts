@@ -3,7 +3,7 @@ import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
 import { sightingLines } from "../../commands/chaos/words.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { printable } from "../../support/printable.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import type { Io } from "../io.ts"
 import { progressLine } from "../print/progress.ts"
@@ -14,7 +14,7 @@ import { writeResults } from "./results.ts"
 import { systemOf } from "./systems.ts"
 
 export async function runChaos(words: readonly string[], flags: ChaosValues, io: Io): Promise<number> {
-  const request = requestOf(words, flags, (says) => io.err(`note: ${printable(says)}`))
+  const request = requestOf(words, flags, (says) => io.err(`note: ${escapeControlCharacters(says)}`))
   noteRelease(request.values.kafka, io)
   if (request.options.logs) createLogFolder(request.options.logs)
   const options = await withEffectiveSettings(request.options, io)
@@ -60,7 +60,9 @@ async function withProgress(command: readonly string[], options: GivenOptions, i
 async function withEffectiveSettings(options: GivenOptions, io: Io): Promise<GivenOptions> {
   const { set } = options
   if (set === undefined) return options
-  const { ignoredSettings, stop } = await systemOf(options).serve(options, (line) => io.err(printable(line)))
+  const { ignoredSettings, stop } = await systemOf(options).serve(options, (line) =>
+    io.err(escapeControlCharacters(line)),
+  )
   await stop()
   return {
     ...options,

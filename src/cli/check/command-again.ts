@@ -1,5 +1,5 @@
-import type { Checked } from "../../commands/check/outcome.ts"
-import { commandLine } from "../../support/command-line.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import type { CheckRequest } from "./run-options.ts"
 
 /** The options that a printed command needs to rerun or resume a check. */
@@ -21,24 +21,24 @@ export type Repeated = Pick<
 type Options = readonly (readonly [name: string, value: string | number | undefined])[]
 
 /** The command that reads files of a check, such as its traces, with its module. */
-export function commandOnFiles({ scenario }: Checked, program: string, ...words: readonly string[]): string {
+export function commandOnFiles({ scenario }: CheckResult, program: string, ...words: readonly string[]): string {
   const source = scenario.system.extension?.source
-  return commandLine(program, ...words, ...(source ? ["--module", source.file] : []))
+  return formatCommandLine(program, ...words, ...(source ? ["--module", source.file] : []))
 }
 
 /** The command that makes the same check again. */
-export const againCommand = (checked: Checked, request: Repeated, program: string): string =>
+export const againCommand = (checked: CheckResult, request: Repeated, program: string): string =>
   commandWith(checked, request, program, request.run, [
     ["budget", checked.searched && request.isEndless ? `${Number(request.budget?.toFixed(6))}s` : undefined],
     ["shard", request.shard && `${request.shard.index}/${request.shard.count}`],
   ])
 
 /** The command that visits every state, for a scenario in which random runs found nothing. */
-export const searchCommand = (checked: Checked, request: Repeated, program: string): string =>
+export const searchCommand = (checked: CheckResult, request: Repeated, program: string): string =>
   commandWith(checked, request, program, { engine: "exhaustive" }, [])
 
 /** The command that continues a saved search, with a higher limit where it ended by one. */
-export function continueCommand(checked: Checked, file: string, request: Repeated, program: string): string {
+export function continueCommand(checked: CheckResult, file: string, request: Repeated, program: string): string {
   const { budget, maxMemory, run } = request
   const { bounds } = checked.report
   const limitOf = (wanted: (typeof bounds)[number]["bound"]) => bounds.find(({ bound }) => bound === wanted)?.limit
@@ -59,7 +59,7 @@ export function continueCommand(checked: Checked, file: string, request: Repeate
 }
 
 function commandWith(
-  { scenario, report }: Checked,
+  { scenario, report }: CheckResult,
   { overrides, properties = [], goal, search, deadlock, strict }: Repeated,
   program: string,
   { engine, runs, depth, strategy, maxStates }: Repeated["run"],
@@ -86,5 +86,5 @@ function commandWith(
     ...(deadlock ? ["--deadlock"] : []),
     ...(strict ? ["--strict"] : []),
   ]
-  return commandLine(program, "check", scenario.file, ...words, ...flags)
+  return formatCommandLine(program, "check", scenario.file, ...words, ...flags)
 }

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { type Explanation, explanationsOf } from "../../commands/bugs/explain-violation.ts"
-import { settingsFor } from "../../commands/check/options.ts"
-import { type Checked, violationsOf } from "../../commands/check/outcome.ts"
-import { type ShardOrigin, shardJson } from "../../commands/check/shard-json.ts"
+import { type BugExplanation, explainViolation } from "../../commands/bugs/explain-violation.ts"
+import { resolveRunSettings } from "../../commands/check/options.ts"
+import { type CheckResult, violationsOf } from "../../commands/check/outcome.ts"
+import { encodeShard, type ShardOrigin } from "../../commands/check/shard-json.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
-import { type Extension, extendSystems } from "../../formats/spec/extension.ts"
+import { extendSystems, type SystemExtension } from "../../formats/spec/extension.ts"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { readScenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -32,14 +32,14 @@ export function check(args: readonly string[], context: Context): Exit {
   return withModule(request.module, context, (extension) => checkScenarios(request, extension, context))
 }
 
-function checkScenarios(request: CheckRequest, extension: Extension, context: Context): number {
+function checkScenarios(request: CheckRequest, extension: SystemExtension, context: Context): number {
   const { io, root } = context
   // An extended system records which rules made a difference, so each scenario gets its own.
   const scenarios = request.scenarios.map((given) =>
     readOne(given, request, { ...context, systems: extendSystems(context.systems, extension) }),
   )
   // A wrong option is rejected before the first check begins.
-  for (const scenario of scenarios) settingsFor(scenario, request)
+  for (const scenario of scenarios) resolveRunSettings(scenario, request)
   const single = (["checkpoint", "shard"] as const).find((option) => request[option] !== undefined)
   if (single !== undefined && scenarios.length > 1)
     throw new QuorateError(
@@ -55,7 +55,7 @@ function checkScenarios(request: CheckRequest, extension: Extension, context: Co
 
 /** Makes checks one after another, prints and saves their results, and returns the exit code. */
 export function reportChecks(
-  checks: readonly (() => Checked)[],
+  checks: readonly (() => CheckResult)[],
   request: CheckRequest,
   context: Context,
   origin?: ShardOrigin,
@@ -73,7 +73,7 @@ export function reportChecks(
     if (index > 0) say("")
     const own = { ...request, scenarios: request.scenarios.slice(index, index + 1) }
     for (const line of checkLines(checked, saved, explained, own, io)) say(line)
-    results.push({ ...checkJson(checked, saved, explained), shard: origin && shardJson(checked, request, origin) })
+    results.push({ ...checkJson(checked, saved, explained), shard: origin && encodeShard(checked, request, origin) })
     const drawn = drawnTraces(checked)
     traces.push(...drawn)
     pages.push(...(drawn.length > 0 ? drawn : [startOf(checked)]))
@@ -88,7 +88,7 @@ export function reportChecks(
 }
 
 /** Where nothing is violated, a page shows the start, from where its reader can run the model. */
-const startOf = ({ scenario, properties, verdict }: Checked): DrawnTrace => ({
+const startOf = ({ scenario, properties, verdict }: CheckResult): DrawnTrace => ({
   model: scenario.model,
   system: scenario.system,
   config: scenario.config,
@@ -104,7 +104,7 @@ const startOf = ({ scenario, properties, verdict }: Checked): DrawnTrace => ({
   ],
 })
 
-function drawnTraces(checked: Checked): readonly DrawnTrace[] {
+function drawnTraces(checked: CheckResult): readonly DrawnTrace[] {
   const { scenario, report, properties, verdict } = checked
   return violationsOf(report).map((violation) => ({
     ...violation,
@@ -120,11 +120,14 @@ function drawnTraces(checked: Checked): readonly DrawnTrace[] {
 }
 
 /** For each violation, the known bugs that explain it. */
-function knownBugs({ scenario, report, verdict }: Checked, { root }: Context): readonly (readonly Explanation[])[] {
+function knownBugs(
+  { scenario, report, verdict }: CheckResult,
+  { root }: Context,
+): readonly (readonly BugExplanation[])[] {
   const folder = join(root, "spec/bugs")
   if (verdict !== "violated" || !existsSync(folder)) return []
   const bugs = readBugs(folder)
-  return violationsOf(report).map((violation) => explanationsOf(violation, scenario, bugs))
+  return violationsOf(report).map((violation) => explainViolation(violation, scenario, bugs))
 }
 
 /** Whether a check does more than print. */

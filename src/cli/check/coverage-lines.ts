@@ -1,20 +1,20 @@
-import type { SearchReport, Unused } from "../../commands/check/mixed/report.ts"
+import type { SearchReport, UnusedCheckInput } from "../../commands/check/mixed/report.ts"
 import type { SweepReport } from "../../commands/check/mixed/sweep.ts"
-import type { Outcome } from "../../commands/check/outcome.ts"
+import type { EngineResult } from "../../commands/check/outcome.ts"
 import { hasVisitedAll } from "../../commands/check/unused.ts"
 import type { Coverage, ExhaustiveReport, Report } from "../../engine/index.ts"
-import { counted, grouped, listed, wrapped } from "../../support/text.ts"
+import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** How many of the actions with a budget ran, and how many runs were followed until they came to rest. */
 export function coveredLines(report: Report, io: Io): readonly string[] {
   const { actions, withoutBudget = [] } = report.coverage
   const ran = Object.values(actions).filter((count) => count > 0).length
-  const all = counted(Object.keys(actions).length - withoutBudget.length, "action")
+  const all = formatCount(Object.keys(actions).length - withoutBudget.length, "action")
   const healed = report.engine === "random" ? report.coverage.healed.runs : 0
   const healing =
-    healed === 0 ? "" : `; ${counted(healed, "run")} continued after faults stopped, until the system settled`
-  return wrapped(`Covered: ${ran} of ${all}${healing}`, io.width, "", "  ")
+    healed === 0 ? "" : `; ${formatCount(healed, "run")} continued after faults stopped, until the system settled`
+  return wrapText(`Covered: ${ran} of ${all}${healing}`, io.width, "", "  ")
 }
 
 /** The same with the name of each action. */
@@ -30,10 +30,10 @@ const neverPossible = ({ neverEnabled, withoutBudget = [] }: ExhaustiveReport["c
 function actionLines(coverage: Coverage, io: Io): readonly string[] {
   const { actions, neverEnabled, withoutBudget = [] } = coverage
   const taken = Object.entries(actions).filter(([, count]) => count > 0)
-  const counts = taken.map(([name, count]) => `${name} ${grouped(count)}`).join(", ")
+  const counts = taken.map(([name, count]) => `${name} ${formatNumber(count)}`).join(", ")
   const missed = Object.keys(actions).filter((name) => actions[name] === 0 && !neverEnabled.includes(name))
   const part = (title: string, text: string): readonly string[] =>
-    text === "" ? [] : wrapped(`${title}: ${text}`, io.width, "  ", "    ")
+    text === "" ? [] : wrapText(`${title}: ${text}`, io.width, "  ", "    ")
   return [
     ...part("ran", counts),
     ...part("never enabled where these runs tried them", neverPossible(coverage).join(", ")),
@@ -52,14 +52,16 @@ function searchLines(
   const merged =
     symmetry === undefined
       ? []
-      : [`  symmetry of ${symmetry.of.join(" and ")}: these states represent ${counted(symmetry.represented, "state")}`]
+      : [
+          `  symmetry of ${symmetry.of.join(" and ")}: these states represent ${formatCount(symmetry.represented, "state")}`,
+        ]
   const unused = neverPossible(coverage)
   const never = graph.expanded === states.distinct ? "never possible" : "not possible in the states searched"
   return [
-    `Searched: ${outDegree.mean.toFixed(1)} steps possible in a state on average, ${outDegree.max} at most; none in ${counted(ends, "state")}`,
+    `Searched: ${outDegree.mean.toFixed(1)} steps possible in a state on average, ${outDegree.max} at most; none in ${formatCount(ends, "state")}`,
     ...merged,
-    ...(unused.length === 0 ? [] : wrapped(`${never}: ${unused.join(", ")}`, io.width, "  ", "    ")),
-    `  ${bytesPerState} bytes per state, ${counted(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects came from the cache`,
+    ...(unused.length === 0 ? [] : wrapText(`${never}: ${unused.join(", ")}`, io.width, "  ", "    ")),
+    `  ${bytesPerState} bytes per state, ${formatCount(workers, "thread")}; ${(share * 100).toFixed(2)} % of guards and effects came from the cache`,
   ]
 }
 
@@ -73,12 +75,12 @@ export function sweepLines(report: SearchReport | undefined, isInFull: boolean, 
     ...(storedTraces && isInFull ? [storedTracesText(storedTraces)] : []),
     ...(shortSearch && (isInFull || clusters === 1) ? [shortSearchText(shortSearch)] : []),
     ...[sweep, quorumSweep].flatMap((one) => (one ? [sweepText(one, isInFull)] : [])),
-  ].flatMap((text) => wrapped(text, io.width, "", "  "))
+  ].flatMap((text) => wrapText(text, io.width, "", "  "))
 }
 
 function storedTracesText({ replayed, skipped, untried }: NonNullable<SearchReport["storedTraces"]>): string {
   return [
-    `Replayed: ${replayed} of ${counted(replayed + skipped.length + untried.length, "stored trace")}.`,
+    `Replayed: ${replayed} of ${formatCount(replayed + skipped.length + untried.length, "stored trace")}.`,
     ...(untried.length === 0 ? [] : [`This search did not get to ${untried.length}.`]),
     ...(skipped.length === 0
       ? []
@@ -87,11 +89,11 @@ function storedTracesText({ replayed, skipped, untried }: NonNullable<SearchRepo
 }
 
 const shortSearchText = ({ isComplete, steps, states }: NonNullable<SearchReport["shortSearch"]>): string =>
-  `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${counted(steps, "step")} and without liveness properties`} (${counted(states, "state")}).`
+  `Searched: the scenario as it is written, ${isComplete ? "to the end" : `up to ${formatCount(steps, "step")} and without liveness properties`} (${formatCount(states, "state")}).`
 
 function leftOutText({ prompt: { always, sometimes } = { always: [], sometimes: [] } }: SweepReport): string {
   const groups = [
-    ...(always.length === 0 ? [] : [listed(always)]),
+    ...(always.length === 0 ? [] : [formatList(always)]),
     ...(sometimes.length === 0 ? [] : [`in some searches ${sometimes.join(" or ")}`]),
   ]
   return groups.length === 0 ? "" : ` Messages never delayed: ${groups.join("; ")}.`
@@ -102,20 +104,22 @@ function sweepText(sweep: SweepReport, isInFull: boolean): string {
   const some = (count: number): string => {
     if (count === kinds.length) return "faults and requests"
     return count <= namedMax || isInFull
-      ? listed(kinds.slice(0, count))
+      ? formatList(kinds.slice(0, count))
       : `${count} of ${kinds.length} fault and request types`
   }
   const every = [
     ...(singlesOf > pairsOf || singlesOf === 1
-      ? [`${singlesOf > 1 ? "each of " : ""}${listed(kinds.slice(0, singlesOf))}`]
+      ? [`${singlesOf > 1 ? "each of " : ""}${formatList(kinds.slice(0, singlesOf))}`]
       : []),
     ...(pairsOf >= 2 ? [`every pair of ${some(pairsOf)}`] : []),
     ...(triplesOf >= 2 ? [`every triple of ${some(triplesOf)}`] : []),
   ]
   const what = [every.join(", and ") || "a few faults", ...(about === null ? [] : [about])].join(" ")
-  const depth = atLeast === null ? "to the end" : `at least up to ${counted(atLeast.steps, "step")}`
-  const more = isInFull ? ` ${grouped(complete)} of them visited every state. They check no liveness property.` : ""
-  const size = `${counted(searches, "search", "searches")}, ${counted(states, "state")}`
+  const depth = atLeast === null ? "to the end" : `at least up to ${formatCount(atLeast.steps, "step")}`
+  const more = isInFull
+    ? ` ${formatNumber(complete)} of them visited every state. They check no liveness property.`
+    : ""
+  const size = `${formatCount(searches, "search", "searches")}, ${formatCount(states, "state")}`
   return `Swept: ${what}, ${depth} (${size}).${leftOutText(sweep)}${more}`
 }
 
@@ -126,24 +130,24 @@ const runsToWarn = 100
 const stepsPerStateMax = 10
 
 /** Warns if many random runs kept visiting the same few states. */
-export function fewStatesWarnings({ report }: Outcome): readonly string[] {
+export function fewStatesWarnings({ report }: EngineResult): readonly string[] {
   const { distinct } = report.states
   if (report.engine !== "random" || report.runs < runsToWarn || stepsPerStateMax * distinct >= report.steps) return []
   return [
-    `${counted(report.runs, "run")} saw only ${counted(distinct, "distinct state")}. Larger budgets would test more than further runs.`,
+    `${formatCount(report.runs, "run")} saw only ${formatCount(distinct, "distinct state")}. Larger budgets would test more than further runs.`,
   ]
 }
 
 /** Warns of each reason why a pass may say less than it seems to. */
-export function unusedLines(outcome: Outcome, unused: Unused | undefined, io: Io): readonly string[] {
+export function unusedLines(outcome: EngineResult, unused: UnusedCheckInput | undefined, io: Io): readonly string[] {
   if (unused === undefined) return []
   const { rules, comparedRuns, budgets } = unused
-  const names = listed(budgets.map((name) => `budgets.${name}`))
+  const names = formatList(budgets.map((name) => `budgets.${name}`))
   return [
     rules.length > 0 &&
-      `No step depended on ${listed(rules)} in ${counted(comparedRuns, "run")} that were repeated with the usual value. The rule may need other faults.`,
+      `No step depended on ${formatList(rules)} in ${formatCount(comparedRuns, "run")} that were repeated with the usual value. The rule may need other faults.`,
     budgets.length > 0 &&
       `${hasVisitedAll(outcome) ? `No state lets a step spend ${names}` : `No run spent ${names}`}. Another setting or fault may be missing.`,
     ...fewStatesWarnings(outcome),
-  ].flatMap((text) => (text === false ? [] : wrapped(`! ${text}`, io.width, "  ", "    ")))
+  ].flatMap((text) => (text === false ? [] : wrapText(`! ${text}`, io.width, "  ", "    ")))
 }

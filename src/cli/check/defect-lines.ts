@@ -1,13 +1,13 @@
 import { budgetsIn } from "../../commands/check/mixed/subjects.ts"
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { isNotice } from "../../engine/index.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { commandOnFiles } from "./command-again.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
 
 /** The known bugs that a check has hit, each with its trace, and the names of the others. `files` are the saved traces. */
-export function defectLines(checked: Checked, files: readonly string[], detail: Detail, io: Io): readonly string[] {
+export function defectLines(checked: CheckResult, files: readonly string[], detail: Detail, io: Io): readonly string[] {
   const { scenario, met, verdict } = checked
   if (met === undefined || scenario.knownDefects.length === 0) return []
   const { strong, bad } = paintFor(io)
@@ -17,23 +17,23 @@ export function defectLines(checked: Checked, files: readonly string[], detail: 
   const width = Math.max(...ids.map((id) => id.length))
   const rows = met.map(({ id, violation: { property, length } }, index) => {
     const trace = files[index] === undefined ? "" : `: ${commandOnFiles(checked, io.program, "replay", files[index])}`
-    return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${counted(length, "step")}${trace}`
+    return `  ${bad("!")} ${id.padEnd(width)}  violates ${property} in ${formatCount(length, "step")}${trace}`
   })
   const more = files.length === 0 ? ` (${io.program} bugs ID explains one)` : ""
   const unmet = scenario.knownDefects.filter(({ id }) => !ids.includes(id)).map(({ id }) => id)
   const title = `Known bugs, hit and then fixed in the model${more}`
   const isBrief = rows.length === 0 || (detail === "names" && files.length === 0)
   return [
-    ...(isBrief ? nameLines(title, ids, io) : [...wrapped(title, io.width).map(strong), ...rows]),
+    ...(isBrief ? nameLines(title, ids, io) : [...wrapText(title, io.width).map(strong), ...rows]),
     ...nameLines("Known bugs not hit in this check", unmet, io, minorLinesMax[detail]),
   ]
 }
 
 /** The faults of a scenario after which some properties are not checked, each with those properties. */
-export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: Checked) =>
+export const allowedLossesOf = ({ scenario: { allowedLosses, config } }: CheckResult) =>
   Object.entries(allowedLosses).filter(([budget]) => budget in budgetsIn(config))
 
-export function allowedLossLines(checked: Checked, detail: Detail, io: Io): readonly string[] {
+export function allowedLossLines(checked: CheckResult, detail: Detail, io: Io): readonly string[] {
   const allowed = allowedLossesOf(checked)
   if (allowed.length === 0 || checked.isGoalSearch) return []
   const title = "Runs with these faults skip some properties"
@@ -43,20 +43,20 @@ export function allowedLossLines(checked: Checked, detail: Detail, io: Io): read
       allowed.map(([budget]) => budget),
       io,
     )
-  const lines = allowed.flatMap(([budget, names]) => wrapped(`${budget}: ${names.join(", ")}`, io.width, "  ", "    "))
+  const lines = allowed.flatMap(([budget, names]) => wrapText(`${budget}: ${names.join(", ")}`, io.width, "  ", "    "))
   return [`${title}, which the faults may violate by design`, ...lines]
 }
 
 /** Losses that no property forbids: a sentence for each that happened, and the names of those that were not seen. */
-export function noticeLines({ properties, report }: Checked, detail: Detail, io: Io): readonly string[] {
+export function noticeLines({ properties, report }: CheckResult, detail: Detail, io: Io): readonly string[] {
   const { strong, bad } = paintFor(io)
   const notices = properties
     .filter(isNotice)
     .map((one) => ({ ...one, seen: report.properties.find(({ name }) => name === one.name) }))
   const happened = notices.flatMap(({ name, says, seen }) => {
     if (seen === undefined) return []
-    const often = seen.runs === undefined ? "" : ` (in ${counted(seen.runs, "run")})`
-    const [first = "", ...rest] = wrapped(`${says}${often}. How: --goal ${name}`, io.width, "    ")
+    const often = seen.runs === undefined ? "" : ` (in ${formatCount(seen.runs, "run")})`
+    const [first = "", ...rest] = wrapText(`${says}${often}. How: --goal ${name}`, io.width, "    ")
     return [`  ${bad("!")} ${first.trimStart()}`, ...rest]
   })
   const namesOf = (isSeen: boolean) =>

@@ -1,8 +1,8 @@
-import type { Explanation } from "../../commands/bugs/explain-violation.ts"
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { BugExplanation } from "../../commands/bugs/explain-violation.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { violationsOf } from "../../commands/check/outcome.ts"
 import type { BoundHit, Violation } from "../../engine/index.ts"
-import { wholeNameOf } from "../../engine/named-properties.ts"
+import { parentNameOf } from "../../engine/named-properties.ts"
 import { idJson } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
 import { rulesIn } from "../print/backing.ts"
@@ -14,14 +14,14 @@ import type { SavedTraces } from "./save-traces.ts"
  * `bytesPerState` and `learned` also measure the work of a search: they vary with several threads, and in a continued search.
  */
 export function checkJson(
-  checked: Checked,
+  checked: CheckResult,
   { traceFiles, defectFiles }: SavedTraces = { traceFiles: [], defectFiles: [] },
-  explained: readonly (readonly Explanation[])[] = [],
+  explained: readonly (readonly BugExplanation[])[] = [],
 ) {
   const { scenario, report, verdict, stopped, seconds, settings, known, checkpoint, workers } = checked
   const { changed = [], met = [], searched, unused } = checked
   const isRandom = report.engine === "random"
-  const wholes = new Map(scenario.properties.map((one) => [one.name, wholeNameOf(one)]))
+  const wholes = new Map(scenario.properties.map((one) => [one.name, parentNameOf(one)]))
   const partOf = (name: string) => wholes.get(name) !== undefined && { partOf: wholes.get(name) }
   const found = violationsOf(report).map((violation, index) => ({
     ...violationJson(violation, traceFiles[index]),
@@ -83,11 +83,11 @@ export function checkJson(
 }
 
 /** The bounds that the engine reports, with the reason if the run was stopped from outside. */
-function bounds(found: readonly BoundHit[], stopped: Checked["stopped"]): readonly object[] {
+function bounds(found: readonly BoundHit[], stopped: CheckResult["stopped"]): readonly object[] {
   return found.map((one) => (one.bound === "stopped" ? { ...one, bound: stopped ?? one.bound } : one))
 }
 
-const explanationJson = ({ bug, without }: Explanation) => ({
+const explanationJson = ({ bug, without }: BugExplanation) => ({
   ...idJson(bug),
   says: bug.says,
   affected: bug.affected,

@@ -1,11 +1,11 @@
-import type { Explanation } from "../../commands/bugs/explain-violation.ts"
+import type { BugExplanation } from "../../commands/bugs/explain-violation.ts"
 import { shortLength } from "../../commands/check/mixed/shrink-long.ts"
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { violationsOf } from "../../commands/check/outcome.ts"
-import { isFine } from "../../commands/check/results.ts"
+import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Violation } from "../../engine/index.ts"
-import { defectOf } from "../../formats/spec/defects.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { toCatalogueBug } from "../../formats/spec/defects.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { unmodelledIn } from "../print/backing.ts"
 import { releasesText } from "../print/defect-text.ts"
@@ -25,7 +25,7 @@ import { boundLines, canContinue, headLines, knownLines, otherProperties, savedL
 
 /** The report of a check: each counterexample, or what was covered, and the next commands. */
 export function checkLines(
-  checked: Checked,
+  checked: CheckResult,
   saved: SavedTraces,
   explained: Explained,
   request: Printed,
@@ -34,7 +34,7 @@ export function checkLines(
   const linesIn = (detail: Detail): readonly string[] =>
     reportLines(checked, saved, explained, { ...request, detail }, io)
   if (request.verbose || request.shown.changes) return linesIn("full")
-  if (isFine(checked.verdict) && !checked.isGoalSearch)
+  if (isPassingVerdict(checked.verdict) && !checked.isGoalSearch)
     return passLines(checked, saved.defectFiles, passEnding(checked, request, io), io)
   const lines = linesIn("sentences")
   if (lines.length <= screenLines || checked.report.violation !== undefined) return lines
@@ -44,11 +44,11 @@ export function checkLines(
 
 const screenLines = 24
 
-type Explained = readonly (readonly Explanation[])[]
+type Explained = readonly (readonly BugExplanation[])[]
 type Printed = Repeated & Pick<CheckRequest, "shown" | "verbose" | "scenarios" | "reports">
 
 function reportLines(
-  checked: Checked,
+  checked: CheckResult,
   { traceFiles, defectFiles }: SavedTraces,
   explained: Explained,
   { detail, ...request }: Printed & { readonly detail: Detail },
@@ -65,7 +65,7 @@ function reportLines(
     ...violations.flatMap((violation, index) => [
       "",
       ...violationLines(checked, violation, request.shown, io),
-      ...causeNotes(checked, violation).flatMap((note) => wrapped(note, io.width, "  ")),
+      ...causeNotes(checked, violation).flatMap((note) => wrapText(note, io.width, "  ")),
       ...explanationLines(explained[index] ?? [], io),
     ]),
     ...(isViolated ? ["", ...otherProperties(checked), ...sizeLines(checked, io)] : []),
@@ -80,7 +80,7 @@ function reportLines(
     ...boundLines(checked, io),
     ...savedLines(checked, io),
     "",
-    ...(isViolated ? [] : wrapped(meaningOf(checked), io.width)),
+    ...(isViolated ? [] : wrapText(meaningOf(checked), io.width)),
     ...traceFiles.map((file) => `Replay:    ${commandOnFiles(checked, io.program, "replay", file)}`),
     ...(isViolated ? moreLines(request.shown, traceFiles, io) : []),
     ...(isViolated || isDetailed ? [] : ["See more:  --verbose (each property and goal, and the coverage)"]),
@@ -90,7 +90,7 @@ function reportLines(
 }
 
 /** The end of a short report. Its commands name the scenario as the user did, which is shorter than its path. */
-function passEnding(checked: Checked, request: Printed, io: Io): readonly string[] {
+function passEnding(checked: CheckResult, request: Printed, io: Io): readonly string[] {
   const [file = checked.scenario.file] = request.scenarios
   const named = { ...checked, scenario: { ...checked.scenario, file } }
   const details = (command: string): string => `Details: ${command} --verbose`
@@ -107,7 +107,7 @@ function passEnding(checked: Checked, request: Printed, io: Io): readonly string
 }
 
 /** The commands that search further. */
-function deeperLines(checked: Checked, request: Repeated, io: Io): readonly string[] {
+function deeperLines(checked: CheckResult, request: Repeated, io: Io): readonly string[] {
   return [
     ...(isSearchable(checked) ? [`Prove it:  ${searchCommand(checked, request, io.program)}`] : []),
     ...(canContinue(checked)
@@ -119,11 +119,11 @@ function deeperLines(checked: Checked, request: Repeated, io: Io): readonly stri
 function shardLines({ shard }: Repeated, io: Io): readonly string[] {
   if (shard === undefined) return []
   const text = `Shard ${shard.index}/${shard.count} only. For the full verdict, merge the --json of all shards.`
-  return wrapped(text, io.width, "  ")
+  return wrapText(text, io.width, "  ")
 }
 
 function violationLines(
-  { scenario: { model }, properties, verdict }: Checked,
+  { scenario: { model }, properties, verdict }: CheckResult,
   violation: Violation,
   shown: Shown,
   io: Io,
@@ -131,9 +131,9 @@ function violationLines(
   const says = properties.find(({ name }) => name === violation.property)?.says
   const isBroken = verdict !== "reached"
   return [
-    ...wrapped(says ?? violation.property, io.width).map(paintFor(io).strong),
+    ...wrapText(says ?? violation.property, io.width).map(paintFor(io).strong),
     ...traceLines({ ...violation, model, isBroken }, shown, io),
-    ...wrapped(
+    ...wrapText(
       `${isBroken ? "Violated" : "Reached"}: ${violation.property}, ${lengthText(violation)}`,
       io.width,
       "  ",
@@ -143,20 +143,22 @@ function violationLines(
 }
 
 /** The known bugs behind a violation: the first two in a sentence each, and the IDs of the others. */
-function explanationLines(explained: readonly Explanation[], io: Io): readonly string[] {
+function explanationLines(explained: readonly BugExplanation[], io: Io): readonly string[] {
   const more = explained.slice(2).map(({ bug }) => bug.id)
   return [
     ...explained
       .slice(0, 2)
       .flatMap(({ bug, without }) =>
-        wrapped(
-          `Known bug: ${bug.id}. ${bug.says} With ${without.join(" and ")} the same steps do no harm. ${releasesText(defectOf(bug))}`,
+        wrapText(
+          `Known bug: ${bug.id}. ${bug.says} With ${without.join(" and ")} the same steps do no harm. ${releasesText(toCatalogueBug(bug))}`,
           io.width,
           "  ",
           "    ",
         ),
       ),
-    ...(more.length === 0 ? [] : wrapped(`Known bugs that explain it too: ${more.join(", ")}`, io.width, "  ", "    ")),
+    ...(more.length === 0
+      ? []
+      : wrapText(`Known bugs that explain it too: ${more.join(", ")}`, io.width, "  ", "    ")),
   ]
 }
 
@@ -166,10 +168,10 @@ export function lengthText({ length, shortest, shrunkFrom, shrinkingStopped, sea
   const shrunk = shrunkFrom === undefined ? "" : ` (shrunk from ${shrunkFrom}${early})`
   let shorter = "A shorter trace may exist."
   if (shortest === true) shorter = "No shorter trace exists."
-  else if (searchedTo > 0) shorter = `No trace of up to ${counted(searchedTo, "step")} exists.`
+  else if (searchedTo > 0) shorter = `No trace of up to ${formatCount(searchedTo, "step")} exists.`
   const isLong = shortest !== true && shrunkFrom !== undefined && length > shortLength
   const limited = isLong ? " A limit ended the shrinking; replay --shrink continues on the saved trace." : ""
-  return `in ${counted(length, "step")}${shrunk}. ${shorter}${limited}`
+  return `in ${formatCount(length, "step")}${shrunk}. ${shorter}${limited}`
 }
 
 /** Flags that show more of a trace, without those that were given. */
@@ -179,14 +181,14 @@ function moreLines({ steps, changes }: Shown, traceFiles: readonly string[], io:
     ...(changes ? [] : ["--changes (the state changes of each step)"]),
     ...(traceFiles.length > 0 ? [] : ["--trace-dir DIR (save it for replay)"]),
   ]
-  return flags.length === 0 ? [] : wrapped(`See more: ${flags.join(", ")}`, io.width, "", "  ")
+  return flags.length === 0 ? [] : wrapText(`See more: ${flags.join(", ")}`, io.width, "", "  ")
 }
 
 /** If a smaller share of the steps finds a new state, the state space is probably small enough to visit in full. */
 const newStateShareMax = 0.8
 
 /** Whether to suggest an exhaustive search after random runs have passed. */
-const isSearchable = ({ verdict, report, scenario }: Checked): boolean =>
+const isSearchable = ({ verdict, report, scenario }: CheckResult): boolean =>
   verdict === "passed" &&
   scenario.variations.length === 0 &&
   report.engine === "random" &&

@@ -1,7 +1,7 @@
-import type { Checked } from "../../commands/check/outcome.ts"
-import { isFine } from "../../commands/check/results.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import { isPassingVerdict } from "../../commands/check/results.ts"
 import type { Report, Verdict } from "../../engine/index.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import { allowedLossesOf } from "./defect-lines.ts"
 import { idleRulesText } from "./module-lines.ts"
 
@@ -30,10 +30,10 @@ const nothingJudged =
   "Unreached: nothing was checked, since no run took a step, or there was no property to check. Try more --runs or a larger --depth, or name properties with --property."
 
 /** Whether an unreached verdict comes from a goal, and not from runs that checked nothing. */
-const isJudged = (verdict: Checked["verdict"], { properties }: Pick<Report, "properties">): boolean =>
+const isJudged = (verdict: CheckResult["verdict"], { properties }: Pick<Report, "properties">): boolean =>
   verdict !== "unreached" || properties.some((property) => property.verdict === "unreached")
 
-const despiteDefects: Partial<Record<Checked["verdict"], string>> = {
+const despiteDefects: Partial<Record<CheckResult["verdict"], string>> = {
   passed: "Passed: no new violation, only known bugs. This is no proof.",
   holds:
     "Holds once the known bugs are fixed in the model: every reachable state was visited, and none violates a property.",
@@ -42,7 +42,7 @@ const despiteDefects: Partial<Record<Checked["verdict"], string>> = {
 }
 
 /** A meaning with what it rests on: fixed bugs, allowed losses, and the assumptions of the model. */
-function qualified(plain: string, checked: Checked): string {
+function qualified(plain: string, checked: CheckResult): string {
   const { verdict, met = [] } = checked
   const { system } = checked.scenario
   const hasLosses = allowedLossesOf(checked).length > 0
@@ -53,11 +53,11 @@ function qualified(plain: string, checked: Checked): string {
           "The real system still has these bugs, and --strict fails on them.",
         ]
       : [hasLosses ? plain.replace("a property.", "a property, apart from allowed losses.") : plain]
-  return [...sentences, ...(isFine(verdict) && system.assumes ? [system.assumes] : [])].join(" ")
+  return [...sentences, ...(isPassingVerdict(verdict) && system.assumes ? [system.assumes] : [])].join(" ")
 }
 
 /** Explains a verdict, with the depth that an unfinished search has proved, and the probability of a hash collision. */
-export function meaningOf(checked: Checked): string {
+export function meaningOf(checked: CheckResult): string {
   const { verdict, report, isGoalSearch } = checked
   if (isGoalSearch && report.verdict === "holds") return unreachable
   if (isGoalSearch && verdict === "unreached") return notFound
@@ -68,7 +68,7 @@ export function meaningOf(checked: Checked): string {
   const isHealingOpen = properties.some((one) => one.kind === "afterHealing" && one.verdict === "undecided")
   const proved =
     verdict === "undecided" && provedDepth !== undefined
-      ? ` Proved so far: no violation on any path of up to ${counted(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`
+      ? ` Proved so far: no violation on any path of up to ${formatCount(provedDepth, "state")}${isHealingOpen ? ", except for liveness properties" : ""}.`
       : ""
   return `${qualified(verdict === "unreached" ? notInSearch : meanings[verdict], checked)}${proved}${collisionText(report)}`
 }
@@ -79,7 +79,7 @@ const collisionText = (report: Report): string =>
     : ` Memory ran out, so states were compared by 64-bit hashes. The probability that a hash collision hid a state is ${report.fingerprints.odds.toExponential(1)}.`
 
 /** How much a pass proves, for the short report. */
-export function shortMeaningOf({ verdict, report, scenario, met = [], changed = [] }: Checked): string {
+export function shortMeaningOf({ verdict, report, scenario, met = [], changed = [] }: CheckResult): string {
   const scope = verdict === "holds" ? "for this scenario" : "up to the bound that you set"
   const fixed = "with the known bugs fixed in the model"
   const claim =

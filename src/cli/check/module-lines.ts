@@ -1,36 +1,39 @@
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { needsReplacedRules } from "../../commands/check/replaced-rules.ts"
 import type { Violation } from "../../engine/index.ts"
 import { replacedRules, restatedProperties } from "../../formats/spec/extension.ts"
-import { counted, grouped, listed } from "../../support/text.ts"
+import { formatCount, formatList, formatNumber } from "../../support/text.ts"
 
 /** What a check did with the user's properties, and with each rule that `--module` or `--set` changed. */
-export function changeNotes(checked: Checked): readonly string[] {
+export function changeNotes(checked: CheckResult): readonly string[] {
   const { own, unchecked, leftOut } = sortProperties(checked)
   const directed = checked.searched?.report.directedRuns ?? 0
   return [
     ...ruleNotes(checked),
-    ...(directed === 0 ? [] : [`${counted(directed, "more run")} continued from such differences`]),
+    ...(directed === 0 ? [] : [`${formatCount(directed, "more run")} continued from such differences`]),
     ...(own.length === 0 ? [] : [`With your properties: ${own.join(", ")}`]),
     ...(unchecked.length === 0 ? [] : [`Your properties that were not selected: ${unchecked.join(", ")}`]),
     ...(leftOut.length === 0 ? [] : [`Left out, because they restate a replaced rule: ${leftOut.join(", ")}`]),
   ]
 }
 
-function ruleNotes({ searched, scenario, report }: Checked): readonly string[] {
+function ruleNotes({ searched, scenario, report }: CheckResult): readonly string[] {
   const replaced = replacedRules(scenario.system)
   if (searched === undefined) return replaced.length === 0 ? [] : [`With your rules: ${replaced.join(", ")}`]
-  const total = counted(searched.report.runs, "run")
+  const total = formatCount(searched.report.runs, "run")
   return (searched.report.changedRules ?? []).flatMap(({ rule, runs, hasEffect }) => {
     const name = replaced.includes(rule) ? `Your rule ${rule}` : rule
-    if (runs > 0) return `${name} made a difference in ${grouped(runs)} of ${total}`
+    if (runs > 0) return `${name} made a difference in ${formatNumber(runs)} of ${total}`
     if (hasEffect) return `${name} made a difference in none of ${total}, but it did in another part of the search`
     return replaced.includes(rule) && report.violation !== undefined ? `${name} made no difference in ${total}` : []
   })
 }
 
 /** The user's properties that were checked, those that were not, and the model's that a replaced rule makes meaningless. */
-function sortProperties({ scenario, properties }: Checked): Record<"own" | "unchecked" | "leftOut", readonly string[]> {
+function sortProperties({
+  scenario,
+  properties,
+}: CheckResult): Record<"own" | "unchecked" | "leftOut", readonly string[]> {
   const { extension } = scenario.system
   const isChecked = (name: string): boolean => properties.some((one) => one.name === name)
   const names = extension?.properties.map(({ name }) => name) ?? []
@@ -42,7 +45,7 @@ function sortProperties({ scenario, properties }: Checked): Record<"own" | "unch
 }
 
 /** Says whether a counterexample is due to the replaced rules. */
-export function causeNotes(checked: Checked, violation: Violation): readonly string[] {
+export function causeNotes(checked: CheckResult, violation: Violation): readonly string[] {
   if (replacedRules(checked.scenario.system).length === 0 || checked.isGoalSearch) return []
   if (violation.property === "no-deadlock") return []
   return needsReplacedRules(checked, violation)
@@ -51,16 +54,16 @@ export function causeNotes(checked: Checked, violation: Violation): readonly str
 }
 
 /** Why a check whose replaced rules changed nothing is undecided. */
-export function idleRulesText({ idleRules, scenario }: Checked): string {
+export function idleRulesText({ idleRules, scenario }: CheckResult): string {
   const needs = idleRules.flatMap((name) => {
     const need = scenario.system.replaceableRules?.[name]?.needs
     return need === undefined ? [] : [` ${name} needs ${need}.`]
   })
-  return `Undecided: nothing was violated, but ${listed(idleRules)} never changed an outcome, so only the original behaviour was checked.${needs.join("")} Allow the faults and the cluster size in which your rule differs, or search longer.`
+  return `Undecided: nothing was violated, but ${formatList(idleRules)} never changed an outcome, so only the original behaviour was checked.${needs.join("")} Allow the faults and the cluster size in which your rule differs, or search longer.`
 }
 
 /** The field `module` of `check --json`. */
-export function moduleJson(checked: Checked): object | null {
+export function moduleJson(checked: CheckResult): object | null {
   const { system } = checked.scenario
   if (system.extension === undefined) return null
   const { own, leftOut } = sortProperties(checked)

@@ -1,4 +1,4 @@
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 /** How much a report says of each thing: all (`--verbose`), a sentence for those that matter, or only names. */
@@ -15,7 +15,7 @@ export function nameLines(
   if (names.length === 0) return []
   const linesWith = (count: number): readonly string[] => {
     const more = count < names.length ? ` and ${names.length - count} more` : ""
-    return wrapped(`${title}: ${names.slice(0, count).join(", ")}${more}`, io.width, indent, `${indent}  `)
+    return wrapText(`${title}: ${names.slice(0, count).join(", ")}${more}`, io.width, indent, `${indent}  `)
   }
   const room = Math.max(linesMax, linesWith(1).length)
   return linesWith(names.findLastIndex((_, index) => linesWith(index + 1).length <= room) + 1)

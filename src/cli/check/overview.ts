@@ -1,7 +1,12 @@
-import type { Checked } from "../../commands/check/outcome.ts"
-import { checkedProperties, goalsOf, isFine, leftOut } from "../../commands/check/results.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import {
+  goalsOf,
+  isPassingVerdict,
+  listCheckedProperties,
+  listSkippedProperties,
+} from "../../commands/check/results.ts"
 import type { PropertyReport } from "../../engine/index.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { coveredLines, sweepLines } from "./coverage-lines.ts"
 import { noticeLines } from "./defect-lines.ts"
@@ -9,8 +14,8 @@ import { propertyLines } from "./details.ts"
 import { type Detail, minorLinesMax, nameLines } from "./name-lines.ts"
 
 /** The middle of an undecided or unreached report. With its head and its end, it fits on one screen. */
-export function overviewLines(checked: Checked, detail: Detail, io: Io): readonly string[] {
-  const unjudged = leftOut(checked).filter(({ kind }) => kind !== "sometimes")
+export function overviewLines(checked: CheckResult, detail: Detail, io: Io): readonly string[] {
+  const unjudged = listSkippedProperties(checked).filter(({ kind }) => kind !== "sometimes")
   return [
     "",
     ...(checked.isGoalSearch ? [] : judgedLines(checked, io)),
@@ -27,11 +32,11 @@ const namesOf = (named: readonly { readonly name: string }[]): readonly string[]
 const explainedMax = 3
 
 /** The number of properties that held and of goals that were reached, and the names of the others. */
-function judgedLines(checked: Checked, io: Io): readonly string[] {
-  const properties = checkedProperties(checked)
+function judgedLines(checked: CheckResult, io: Io): readonly string[] {
+  const properties = listCheckedProperties(checked)
   const goals = goalsOf(checked)
-  const open = properties.filter(({ verdict }) => !isFine(verdict))
-  const missed = goals.filter(({ verdict }) => !isFine(verdict))
+  const open = properties.filter(({ verdict }) => !isPassingVerdict(verdict))
+  const missed = goals.filter(({ verdict }) => !isPassingVerdict(verdict))
   const tallies = [
     ...tally(properties, ["property", "properties"], checked.met?.length ? "held apart from known bugs" : "held"),
     ...tally(goals, ["goal", "goals"], "reached"),
@@ -45,7 +50,7 @@ function judgedLines(checked: Checked, io: Io): readonly string[] {
 }
 
 function tally(reports: readonly PropertyReport[], nouns: readonly [string, string], verb: string): readonly string[] {
-  const fine = reports.filter(({ verdict }) => isFine(verdict)).length
+  const fine = reports.filter(({ verdict }) => isPassingVerdict(verdict)).length
   if (reports.length === 0) return []
-  return [`${fine < reports.length ? `${fine} of ` : ""}${counted(reports.length, ...nouns)} ${verb}`]
+  return [`${fine < reports.length ? `${fine} of ` : ""}${formatCount(reports.length, ...nouns)} ${verb}`]
 }

@@ -1,9 +1,9 @@
 import { dirname } from "node:path"
-import type { Checked } from "../../commands/check/outcome.ts"
-import { checkedProperties, goalsOf, isFine } from "../../commands/check/results.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import { goalsOf, isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
 import { isNotice, type PropertyReport } from "../../engine/index.ts"
-import { list } from "../../support/nearest.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { unmodelledIn } from "../print/backing.ts"
 import { fewStatesWarnings } from "./coverage-lines.ts"
@@ -28,7 +28,7 @@ const layouts = [
  * terminal rows. No warning is ever dropped: if there are too many, they share one long line.
  */
 export function passLines(
-  checked: Checked,
+  checked: CheckResult,
   [defectFile]: readonly string[],
   ending: readonly string[],
   io: Io,
@@ -41,13 +41,13 @@ export function passLines(
     ...(defectFile === undefined ? [] : [`  Their traces: ${dirname(dirname(defectFile))}`]),
   ]
   const linesIn = (layout: { readonly bugs: number; readonly warning: number }): readonly string[] => [
-    ...wrapped(searchedText(checked), io.width, "  "),
-    ...wrapped(shortMeaningOf(checked), io.width, "  "),
+    ...wrapText(searchedText(checked), io.width, "  "),
+    ...wrapText(shortMeaningOf(checked), io.width, "  "),
     ...notes,
     ...bugLines(layout.bugs),
     ...lists.flatMap(([title, names]) => nameLines(`! ${title}`, names, io, layout.warning, "  ")),
     ...[...fewStatesWarnings(checked), ...boundWarnings(checked)].flatMap((text) =>
-      wrapped(`! ${text}`, io.width, "  ", "    "),
+      wrapText(`! ${text}`, io.width, "  ", "    "),
     ),
     ...knownLines(checked),
     ...savedLines(checked, io),
@@ -64,7 +64,7 @@ export function passLines(
 
 /** Joins the notes, and the warnings, into one line each, which the terminal wraps. */
 function unwrappedLines(
-  checked: Checked,
+  checked: CheckResult,
   lists: readonly WarningList[],
   ofBugs: readonly string[],
   io: Io,
@@ -72,7 +72,7 @@ function unwrappedLines(
   const wide = { ...io, width: Number.POSITIVE_INFINITY }
   const notes = [...noteLines(checked, wide), ...knownLines(checked), ...savedLines(checked, wide)]
   const warnings = [
-    ...lists.flatMap(([title, names]) => (names.length > 0 ? [`${title}: ${list(names, 2)}`] : [])),
+    ...lists.flatMap(([title, names]) => (names.length > 0 ? [`${title}: ${joinTruncated(names, 2)}`] : [])),
     ...fewStatesWarnings(checked),
     ...boundWarnings(checked),
   ]
@@ -85,37 +85,37 @@ function unwrappedLines(
   ]
 }
 
-function searchedText(checked: Checked): string {
+function searchedText(checked: CheckResult): string {
   const { report, seconds } = checked
-  const held = checkedProperties(checked).filter(({ verdict }) => isFine(verdict)).length
-  const search = report.engine === "random" ? counted(report.runs, "random run") : "an exhaustive search"
+  const held = listCheckedProperties(checked).filter(({ verdict }) => isPassingVerdict(verdict)).length
+  const search = report.engine === "random" ? formatCount(report.runs, "random run") : "an exhaustive search"
   const { replayed = 0 } = checked.searched?.report.storedTraces ?? {}
-  const traces = replayed === 0 ? "" : `, ${counted(replayed, "trace")}`
-  return `Checked ${counted(held, "property", "properties")} in ${search}${traces}, ${counted(report.states.distinct, "state")}; ${seconds.toFixed(1)} s`
+  const traces = replayed === 0 ? "" : `, ${formatCount(replayed, "trace")}`
+  return `Checked ${formatCount(held, "property", "properties")} in ${search}${traces}, ${formatCount(report.states.distinct, "state")}; ${seconds.toFixed(1)} s`
 }
 
 type WarningList = readonly [title: string, names: readonly string[]]
 
 /** The reasons why a pass says less than it seems to. A list without names is not printed. */
-function warningLists(checked: Checked): readonly WarningList[] {
+function warningLists(checked: CheckResult): readonly WarningList[] {
   const { rules = [], budgets = [] } = checked.unused ?? {}
   const open = (reports: readonly PropertyReport[]): readonly string[] =>
-    reports.filter(({ verdict }) => !isFine(verdict)).map(({ name }) => name)
+    reports.filter(({ verdict }) => !isPassingVerdict(verdict)).map(({ name }) => name)
   return [
     allowedOutcomes(checked),
     ["Runs with these faults skip some properties", allowedLossesOf(checked).map(([budget]) => budget)],
     ["Bugs of this release that are not modelled", unmodelledIn(checked.scenario)],
-    ["Not fully checked", open(checkedProperties(checked))],
+    ["Not fully checked", open(listCheckedProperties(checked))],
     ["Cannot happen in this scenario", open(goalsOf(checked))],
     ["No effect seen", [...rules, ...budgets.map((name) => `budgets.${name}`)]],
   ]
 }
 
-function allowedOutcomes({ properties, report }: Checked): WarningList {
+function allowedOutcomes({ properties, report }: CheckResult): WarningList {
   const allowed = properties.filter(isNotice).map(({ name }) => name)
   const seen = allowed.filter((name) => report.properties.some((one) => one.name === name))
   const title = "Losses or anomalies that occur by design"
   return seen.length === 0
     ? [`${title}, not seen in this check`, allowed]
-    : [`${title}; ${seen.length} of ${counted(allowed.length, "type")} seen`, seen]
+    : [`${title}; ${seen.length} of ${formatCount(allowed.length, "type")} seen`, seen]
 }

@@ -1,9 +1,9 @@
-import { check, type Merged } from "../../commands/check/check.ts"
-import { type CheckOptions, settingsFor } from "../../commands/check/options.ts"
-import type { Checked } from "../../commands/check/outcome.ts"
+import { check, type MergedShards } from "../../commands/check/check.ts"
+import { type CheckOptions, resolveRunSettings } from "../../commands/check/options.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import type { Progress } from "../../engine/index.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
-import { counted, grouped } from "../../support/text.ts"
+import { formatCount, formatNumber } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { progressLine } from "../print/progress.ts"
 
@@ -11,8 +11,13 @@ import { progressLine } from "../print/progress.ts"
 const quietSeconds = 60
 
 /** Checks a scenario, and shows the progress. */
-export function checkWithProgress(io: Io, scenario: Scenario, options: CheckOptions, merged?: Merged): Checked {
-  const { engine = "random" } = merged?.settings ?? settingsFor(scenario, options)
+export function checkWithProgress(
+  io: Io,
+  scenario: Scenario,
+  options: CheckOptions,
+  merged?: MergedShards,
+): CheckResult {
+  const { engine = "random" } = merged?.settings ?? resolveRunSettings(scenario, options)
   const start = io.now()
   const line = progressLine(io, start, (progress: Progress, seconds) => sentence(progress, engine, seconds))
   const show = (progress: Progress): void => {
@@ -24,11 +29,11 @@ export function checkWithProgress(io: Io, scenario: Scenario, options: CheckOpti
 function sentence(progress: Progress, engine: "random" | "exhaustive", seconds: number): string {
   const { runs, steps, distinct, generated, depth, frontier, fairStates } = progress
   const done = engine === "random" ? steps : generated
-  const rate = `${grouped(Math.round(done / Math.max(seconds, 0.001)))}/s`
+  const rate = `${formatNumber(Math.round(done / Math.max(seconds, 0.001)))}/s`
   const time = `${Math.round(seconds)} s`
   if (engine === "random")
-    return `… ${time}: ${counted(runs, "run")}, ${counted(steps, "step")} (${rate}), ${grouped(distinct)} distinct states`
+    return `… ${time}: ${formatCount(runs, "run")}, ${formatCount(steps, "step")} (${rate}), ${formatNumber(distinct)} distinct states`
   if (fairStates !== undefined)
-    return `… ${time}: ${grouped(distinct)} distinct states to depth ${depth}; checking liveness: ${counted(fairStates, "state")} of fair runs`
-  return `… ${time}: ${grouped(distinct)} distinct states of ${grouped(generated)} (${rate}), depth ${depth}, ${grouped(frontier)} to go`
+    return `… ${time}: ${formatNumber(distinct)} distinct states to depth ${depth}; checking liveness: ${formatCount(fairStates, "state")} of fair runs`
+  return `… ${time}: ${formatNumber(distinct)} distinct states of ${formatNumber(generated)} (${rate}), depth ${depth}, ${formatNumber(frontier)} to go`
 }

@@ -1,4 +1,4 @@
-import { type CheckOptions, givenSettings } from "../../commands/check/options.ts"
+import { type CheckOptions, pickGivenSettings } from "../../commands/check/options.ts"
 import { workersMax } from "../../commands/check/threads/jobs.ts"
 import type { Shard } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
@@ -89,7 +89,7 @@ export function checkRequest(args: readonly string[]): CheckRequest | "help" {
     properties: namesIn(values.property),
     module: moduleFile(values.module),
     goal: values.goal,
-    run: givenSettings({
+    run: pickGivenSettings({
       engine,
       strategy,
       runs: wholeNumber("runs", values.runs, 1),

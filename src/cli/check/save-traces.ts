@@ -1,11 +1,11 @@
 import { join } from "node:path"
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { violationsOf } from "../../commands/check/outcome.ts"
 import { replayArguments } from "../../formats/trace/module.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import { traceOf } from "../../formats/trace/violation.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
-import { commandLine } from "../../support/command-line.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
 import type { CheckRequest } from "./run-options.ts"
@@ -21,14 +21,14 @@ export interface SavedTraces {
  * gets a folder of its own, so that nobody takes its trace for a new one.
  */
 export function saveTraces(
-  { scenario, report, properties, met = [] }: Checked,
+  { scenario, report, properties, met = [] }: CheckResult,
   { traceDir }: CheckRequest,
   io: Io,
 ): SavedTraces {
   const saved = { traceFiles: [] as string[], defectFiles: [] as string[] }
   if (traceDir === undefined) return saved
   const save = (trace: TraceData, folder: string): string =>
-    saveTrace(trace, folder, (path) => commandLine(io.program, ...replayArguments(trace, path)))
+    saveTrace(trace, folder, (path) => formatCommandLine(io.program, ...replayArguments(trace, path)))
   try {
     for (const violation of violationsOf(report))
       saved.traceFiles.push(save(traceOf({ ...scenario, properties }, report, violation), traceDir))

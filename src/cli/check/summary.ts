@@ -1,38 +1,38 @@
-import type { Checked } from "../../commands/check/outcome.ts"
-import { checkedProperties, isFine } from "../../commands/check/results.ts"
-import type { SavedIn } from "../../commands/check/saved-search.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
+import { isPassingVerdict, listCheckedProperties } from "../../commands/check/results.ts"
+import type { CheckpointStatus } from "../../commands/check/saved-search.ts"
 import type { BoundHit } from "../../engine/index.ts"
-import { counted, grouped, wrapped } from "../../support/text.ts"
+import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { rulesIn } from "../print/backing.ts"
 import { changeNotes } from "./module-lines.ts"
 
 /** The first line of every report. */
-export function verdictLine({ scenario, verdict, met = [] }: Checked, io: Pick<Io, "hasColour" | "seal">): string {
+export function verdictLine({ scenario, verdict, met = [] }: CheckResult, io: Pick<Io, "hasColour" | "seal">): string {
   const paint = paintFor(io)
-  const mark = isFine(verdict) ? paint.good("✓") : paint.bad("✗")
-  const except = met.length === 0 || verdict === "violated" ? "" : `, but hit ${counted(met.length, "known bug")}`
+  const mark = isPassingVerdict(verdict) ? paint.good("✓") : paint.bad("✗")
+  const except = met.length === 0 || verdict === "violated" ? "" : `, but hit ${formatCount(met.length, "known bug")}`
   return `${mark} ${paint.strong(verdict)}: ${scenario.file}${except}`
 }
 
 /** The release whose rules apply, and notes on the scenario's settings. */
-export const noteLines = (checked: Checked, io: Io): readonly string[] =>
+export const noteLines = (checked: CheckResult, io: Io): readonly string[] =>
   [...rulesIn(checked.scenario), ...checked.scenario.notes, ...changeNotes(checked)].flatMap((note) =>
-    wrapped(note, io.width, "  "),
+    wrapText(note, io.width, "  "),
   )
 
 /** The verdict, the scenario and its settings. */
-export function headLines(checked: Checked, io: Io): readonly string[] {
+export function headLines(checked: CheckResult, io: Io): readonly string[] {
   const { scenario, searched, changed = [] } = checked
   const stored = searched?.report.storedTraces?.violated
   return [
     verdictLine(checked, io),
-    ...wrapped(scenario.about, io.width, "  "),
+    ...wrapText(scenario.about, io.width, "  "),
     ...noteLines(checked, io),
     ...(stored ? [`  Found with the stored trace ${stored}`] : []),
     ...(changed.length === 0
       ? []
-      : wrapped(
+      : wrapText(
           `${searched ? "With these settings" : "With known bugs fixed in the model"}: ${changed.join(" ")}`,
           io.width,
           "  ",
@@ -42,38 +42,38 @@ export function headLines(checked: Checked, io: Io): readonly string[] {
 }
 
 /** How much was run or searched. */
-export const sizeLines = (checked: Checked, io: Io): readonly string[] =>
-  wrapped(sizeSentence(checked), io.width, "  ").map(paintFor(io).faint)
+export const sizeLines = (checked: CheckResult, io: Io): readonly string[] =>
+  wrapText(sizeSentence(checked), io.width, "  ").map(paintFor(io).faint)
 
 /** The properties that were not violated, by their number. */
-export function otherProperties(checked: Checked): readonly string[] {
-  const others = checkedProperties(checked).filter(({ verdict }) => verdict !== "violated")
-  const kept = others.filter(({ verdict }) => isFine(verdict)).length
+export function otherProperties(checked: CheckResult): readonly string[] {
+  const others = listCheckedProperties(checked).filter(({ verdict }) => verdict !== "violated")
+  const kept = others.filter(({ verdict }) => isPassingVerdict(verdict)).length
   const open = others.length - kept
   const parts = [
-    ...(kept === 0 ? [] : [`${counted(kept, "other property", "other properties")} held`]),
-    ...(open === 0 ? [] : [`${counted(open, "other property", "other properties")} not fully checked`]),
+    ...(kept === 0 ? [] : [`${formatCount(kept, "other property", "other properties")} held`]),
+    ...(open === 0 ? [] : [`${formatCount(open, "other property", "other properties")} not fully checked`]),
   ]
   return parts.length === 0 ? [] : [`  ${parts.join(", ")}`]
 }
 
-function sizeSentence({ report, seconds, searched }: Checked): string {
+function sizeSentence({ report, seconds, searched }: CheckResult): string {
   const { distinct, generated } = report.states
   const time = `${seconds.toFixed(1)} s`
   if (report.engine === "exhaustive")
-    return `Exhaustive search: ${counted(distinct, "distinct state")} of ${grouped(generated)} generated, depth ${report.depth}; ${time}`
+    return `Exhaustive search: ${formatCount(distinct, "distinct state")} of ${formatNumber(generated)} generated, depth ${report.depth}; ${time}`
   const { clusters = 1 } = searched?.report ?? {}
-  const spread = clusters > 1 ? ` in ${grouped(clusters)} clusters` : ""
-  const runs = `${counted(report.runs, "run")}${spread} with ${counted(report.steps, "step")}`
-  return `Random runs: ${runs}, ${counted(distinct, "distinct state")}, the longest run ${report.depth} states; seed ${report.seed}; ${time}`
+  const spread = clusters > 1 ? ` in ${formatNumber(clusters)} clusters` : ""
+  const runs = `${formatCount(report.runs, "run")}${spread} with ${formatCount(report.steps, "step")}`
+  return `Random runs: ${runs}, ${formatCount(distinct, "distinct state")}, the longest run ${report.depth} states; seed ${report.seed}; ${time}`
 }
 
 /** What share of the states of a saved search the runs came across. */
-export function knownLines({ report, known }: Checked): readonly string[] {
+export function knownLines({ report, known }: CheckResult): readonly string[] {
   if (known === undefined) return []
   const share = ((report.states.distinct / known.distinct) * 100).toFixed(1)
   const which = known.isComplete ? "that exist" : "that the saved search had found so far"
-  return [`  The runs reached ${share} % of the ${counted(known.distinct, "state")} ${which}`]
+  return [`  The runs reached ${share} % of the ${formatCount(known.distinct, "state")} ${which}`]
 }
 
 const boundWords = {
@@ -94,25 +94,25 @@ const healingCut =
   "Liveness properties are undecided: they need every fair run from every state, and there were too many. Use --property to check the other properties alone"
 
 /** What cut the run or the search short. */
-export const boundWarnings = ({ report: { bounds }, stopped }: Checked): readonly string[] =>
+export const boundWarnings = ({ report: { bounds }, stopped }: CheckResult): readonly string[] =>
   bounds.map(({ bound, limit, of }) => {
     const words = bound === "stopped" && stopped !== undefined ? stoppedWords[stopped] : boundWords[bound]
-    const most = limit === undefined ? "" : ` (${grouped(limit)})`
+    const most = limit === undefined ? "" : ` (${formatNumber(limit)})`
     const healing = of === "fairRuns" ? ` ${healingCut}.` : ""
     return `${words}${most}.${healing}`
   })
 
-export function boundLines(checked: Checked, io: Io): readonly string[] {
-  const lines = boundWarnings(checked).flatMap((text) => wrapped(text, io.width, "  "))
+export function boundLines(checked: CheckResult, io: Io): readonly string[] {
+  const lines = boundWarnings(checked).flatMap((text) => wrapText(text, io.width, "  "))
   return lines.length === 0 ? [] : ["", ...lines]
 }
 
 /** Whether a check ended by a limit, and can continue from a file. */
-export const canContinue = (checked: Checked): checked is Checked & { readonly checkpoint: SavedIn } =>
+export const canContinue = (checked: CheckResult): checked is CheckResult & { readonly checkpoint: CheckpointStatus } =>
   checked.checkpoint?.resumable === true && checked.report.bounds.length > 0
 
 /** Where a search can continue from, and why it was not saved, if so. */
-export function savedLines(checked: Checked, io: Io): readonly string[] {
+export function savedLines(checked: CheckResult, io: Io): readonly string[] {
   const { checkpoint, report } = checked
   if (checkpoint === undefined) return []
   const { file, failure, resumable } = checkpoint
@@ -127,5 +127,5 @@ export function savedLines(checked: Checked, io: Io): readonly string[] {
       ? ["Only its states are saved: the liveness check starts over."]
       : []),
   ]
-  return sentences.length === 0 ? [] : wrapped(sentences.join(" "), io.width, "  ")
+  return sentences.length === 0 ? [] : wrapText(sentences.join(" "), io.width, "  ")
 }

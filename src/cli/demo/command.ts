@@ -1,5 +1,5 @@
 import { relative } from "node:path"
-import type { Checked } from "../../commands/check/outcome.ts"
+import type { CheckResult } from "../../commands/check/outcome.ts"
 import { rollingRestart, someFail } from "../../commands/survive/failures.ts"
 import { understand } from "../../commands/survive/interpret/understand.ts"
 import { kindsOf } from "../../commands/survive/kinds.ts"
@@ -8,10 +8,10 @@ import type { Violation } from "../../engine/index.ts"
 import { scenarioFile } from "../../formats/spec/find-scenario.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import { traceOf } from "../../formats/trace/violation.ts"
-import { columns } from "../../support/columns.ts"
-import { quoted } from "../../support/command-line.ts"
+import { alignColumns } from "../../support/columns.ts"
+import { quoteForShell } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { readOne } from "../check/command.ts"
 import { checkWithProgress } from "../check/progress.ts"
 import { checkRequest } from "../check/run-options.ts"
@@ -58,7 +58,7 @@ export function demo(args: readonly string[], context: Context): number {
     for (const line of ["", paintFor(io).strong(heading), ...lines]) io.out(line)
   }
 
-  for (const line of wrapped(introduction, io.width)) io.out(line)
+  for (const line of wrapText(introduction, io.width)) io.out(line)
   section(
     "1. What three brokers with three replicas survive",
     usualFailures(io).map((line) => `  ${line}`),
@@ -72,13 +72,13 @@ export function demo(args: readonly string[], context: Context): number {
   section(`3. ${about}: every order of events`, resultLines(sound, io))
   const broken = checked([scenario, "--set", former], context)
   if (broken.stopped === "interrupted") return exitInterrupted
-  section(`4. ${title}`, [...wrapped(story, io.width, "  "), ...resultLines(broken, io)])
+  section(`4. ${title}`, [...wrapText(story, io.width, "  "), ...resultLines(broken, io)])
   const { violation } = broken.report
   const isHarmless = violation !== undefined && sayHarmless(sound, broken, violation, section, io)
   if (mistake !== undefined) {
     const wrong = checked([mistake.scenario], context)
     if (wrong.stopped === "interrupted") return exitInterrupted
-    section(`6. ${mistake.title}`, [...wrapped(mistake.story, io.width, "  "), ...resultLines(wrong, io)])
+    section(`6. ${mistake.title}`, [...wrapText(mistake.story, io.width, "  "), ...resultLines(wrong, io)])
   }
   section("What to type next", nextLines(context))
   if (exitCodes[sound.verdict] !== 0) return exitCodes[sound.verdict]
@@ -86,7 +86,7 @@ export function demo(args: readonly string[], context: Context): number {
 }
 
 /** Runs `check` with these words. */
-function checked(words: readonly string[], context: Context): Checked {
+function checked(words: readonly string[], context: Context): CheckResult {
   const request = checkRequest(words)
   if (request === "help") throw new QuorateError("USAGE", "demo: expected a scenario, found a call for help")
   const scenario = readOne(request.scenarios[0] ?? "", request, context)
@@ -94,15 +94,15 @@ function checked(words: readonly string[], context: Context): Checked {
 }
 
 /** How much was searched, and the counterexample if there is one. */
-function resultLines({ scenario, report, properties, seconds }: Checked, io: Io): readonly string[] {
+function resultLines({ scenario, report, properties, seconds }: CheckResult, io: Io): readonly string[] {
   const { good, bad, strong } = paintFor(io)
   const { violation } = report
-  const size = `${counted(report.states.distinct, "state")} in ${seconds.toFixed(1)} s`
+  const size = `${formatCount(report.states.distinct, "state")} in ${seconds.toFixed(1)} s`
   if (violation === undefined) return [`  ${good("✓")} ${size}: no property is violated.`]
   const says = properties.find(({ name }) => name === violation.property)?.says ?? violation.property
   return [
-    `  ${bad("✗")} ${size}: a property is violated, in ${counted(violation.length, "step")}.`,
-    ...wrapped(says, io.width, "    ").map(strong),
+    `  ${bad("✗")} ${size}: a property is violated, in ${formatCount(violation.length, "step")}.`,
+    ...wrapText(says, io.width, "    ").map(strong),
     "",
     ...traceLines({ ...violation, model: scenario.model, isBroken: true }, storyOnly, io),
   ]
@@ -110,8 +110,8 @@ function resultLines({ scenario, report, properties, seconds }: Checked, io: Io)
 
 /** Runs the steps of a violation under the current rule, and says whether they violate the property there too. */
 function sayHarmless(
-  sound: Checked,
-  { scenario, report, properties }: Checked,
+  sound: CheckResult,
+  { scenario, report, properties }: CheckResult,
   violation: Violation,
   section: (heading: string, lines: readonly string[]) => void,
   io: Io,
@@ -147,10 +147,10 @@ function nextLines({ io: { program }, root, demonstration: { scenario } }: Conte
     ["survive docker-compose.yml", "the failures that your own cluster survives"],
     ["check", "a whole cluster, with every fault type"],
     ["bugs", "published bugs of Kafka and ZooKeeper"],
-    ["check my-cluster.yaml", `a scenario of your own: copy ${quoted(example)}`],
+    ["check my-cluster.yaml", `a scenario of your own: copy ${quoteForShell(example)}`],
     ["help", "all commands"],
   ] as const
-  return columns(commands.map(([command, says]) => [`  ${program} ${command}`, says]))
+  return alignColumns(commands.map(([command, says]) => [`  ${program} ${command}`, says]))
 }
 
 /** What the default cluster does after the failures that happen most. */
@@ -161,5 +161,5 @@ function usualFailures(io: Io): readonly string[] {
   )
   const why =
     "A write with acks=all needs two live replicas, because min.insync.replicas=2. A new topic needs a broker for each replica."
-  return [...failureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapped(why, io.width - 2)]
+  return [...failureTable(rows, 3, { ...io, width: io.width - 2 }), ...wrapText(why, io.width - 2)]
 }

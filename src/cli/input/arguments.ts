@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from "node:util"
 import { seedRange } from "../../engine/check-options.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 
 export type Options = NonNullable<ParseArgsConfig["options"]>
 
@@ -43,7 +43,7 @@ function mistake(command: string, error: unknown, names: readonly string[], args
   if (bare !== undefined)
     return `${command}: expected a value after ${bare}; write a value that begins with a dash as ${bare}=-1`
   if (unknown === undefined) return `${command}: ${message}`
-  const valid = suggestion(
+  const valid = formatSuggestion(
     unknown,
     names.map((name) => `--${name}`),
   )
@@ -89,7 +89,7 @@ export function oneOf<const T extends string>(
   if (found !== undefined) return found
   throw new QuorateError(
     "USAGE",
-    `--${option}: expected one of ${valid.join(", ")}, found ${text}${suggestion(text, valid)}`,
+    `--${option}: expected one of ${valid.join(", ")}, found ${text}${formatSuggestion(text, valid)}`,
   )
 }
 

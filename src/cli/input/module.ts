@@ -5,11 +5,11 @@ import { join, resolve } from "node:path"
 import type * as Jiti from "jiti"
 import type { Property } from "../../engine/index.ts"
 import { isPlainRecord } from "../../engine/intern.ts"
-import { checkExtension, type Extension } from "../../formats/spec/extension.ts"
+import { checkExtension, type SystemExtension } from "../../formats/spec/extension.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { meant } from "../../support/similar-names.ts"
+import { findIntendedName } from "../../support/similar-names.ts"
 import type { Context } from "../context.ts"
 import type { Exit } from "../exit.ts"
 
@@ -22,7 +22,7 @@ export function moduleFile(files: readonly string[] = []): string | undefined {
 }
 
 /** Runs a command with the properties and rules of `--module`. Nothing else makes Quorate load a user's code. */
-export function withModule(file: string | undefined, { io }: Context, run: (extension: Extension) => Exit): Exit {
+export function withModule(file: string | undefined, { io }: Context, run: (extension: SystemExtension) => Exit): Exit {
   if (file === undefined) return run({})
   return loadModule(file).then(({ extension, unusedExports }) => {
     if (unusedExports.length > 0)
@@ -32,7 +32,7 @@ export function withModule(file: string | undefined, { io }: Context, run: (exte
 }
 
 interface LoadedModule {
-  readonly extension: Extension
+  readonly extension: SystemExtension
   readonly unusedExports: readonly string[]
 }
 
@@ -73,7 +73,7 @@ async function importExports(file: string): Promise<Readonly<Record<string, unkn
 
 function checkExports(usedCount: number, unusedExports: readonly string[]): void {
   for (const name of unusedExports) {
-    const intended = meant(name, ["properties", "rules"])
+    const intended = findIntendedName(name, ["properties", "rules"])
     if (intended !== undefined) throw new QuorateError("BAD_MODEL", `unknown export ${name}; did you mean ${intended}?`)
   }
   if (usedCount > 0) return

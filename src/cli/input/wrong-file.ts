@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
-import { commandLine } from "../../support/command-line.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
@@ -20,7 +20,7 @@ export function refuseTrace(file: string, program: string): void {
   if (!isTrace(file)) return
   throw new QuorateError(
     "BAD_SPEC",
-    `${file}: this is a trace, not a scenario. To run its steps again:\n  ${commandLine(program, "replay", file)}`,
+    `${file}: this is a trace, not a scenario. To run its steps again:\n  ${formatCommandLine(program, "replay", file)}`,
   )
 }
 
@@ -29,7 +29,7 @@ export function refuseScenario(given: string, root: string, program: string): vo
   if (existsSync(given) ? !isScenario(given) : !isScenarioName(given, root)) return
   throw new QuorateError(
     "BAD_TRACE",
-    `${given}: this is a scenario, not a trace. To check it:\n  ${commandLine(program, "check", given)}`,
+    `${given}: this is a scenario, not a trace. To check it:\n  ${formatCommandLine(program, "check", given)}`,
   )
 }
 
@@ -56,6 +56,6 @@ export function refuseChaosFile(file: string, program: string): void {
   if (!file.endsWith(".json") || partAt(readDocument(file, "BAD_TRACE").data, ["format"]) !== "quorate-chaos/1") return
   throw new QuorateError(
     "BAD_TRACE",
-    `${file}: this is a failure saved by chaos, not a trace. To run it again:\n  ${commandLine(program, "chaos", "--replay", file, "--", "COMMAND")}`,
+    `${file}: this is a failure saved by chaos, not a trace. To run it again:\n  ${formatCommandLine(program, "chaos", "--replay", file, "--", "COMMAND")}`,
   )
 }

@@ -2,7 +2,7 @@ import { judgeHistory } from "../../oracle/history/judge-history.ts"
 import { historyFormats, historyInFile } from "../../oracle/history/read/history-file.ts"
 import type { HistoryReport } from "../../oracle/history/report.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { printable } from "../../support/printable.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted, worst } from "../exit.ts"
 import { duration, oneOf, parse } from "../input/arguments.ts"
@@ -44,7 +44,7 @@ export function judge(args: readonly string[], { io, help }: Pick<Context, "io" 
   if (values.json === true) {
     const documents = results.map(({ json }) => json)
     const text = JSON.stringify(documents.length === 1 ? documents[0] : { results: documents }, null, 2)
-    io.out(text.split("\n").map(printable).join("\n"))
+    io.out(text.split("\n").map(escapeControlCharacters).join("\n"))
   }
   writePages(
     html,
@@ -76,7 +76,7 @@ function withPrintableErrors<T>(work: () => T): T {
   try {
     return work()
   } catch (error) {
-    if (error instanceof Error) error.message = printable(error.message)
+    if (error instanceof Error) error.message = escapeControlCharacters(error.message)
     throw error
   }
 }

@@ -1,4 +1,4 @@
-import { beside, widest } from "../../support/columns.ts"
+import { formatLabelled, widest } from "../../support/columns.ts"
 import { type Setting, settings } from "./settings.ts"
 
 function usageOf({ option, shape }: Setting): string {
@@ -13,7 +13,7 @@ const column = widest(settings.map(usageOf)) + 4
 
 const settingLines = settings.flatMap((one, at) => [
   ...(one.system === settings[at - 1]?.system ? [] : ["", `Settings for ${one.system}`]),
-  ...beside(`  ${usageOf(one)}`, column, one.shape.description ?? "", 120),
+  ...formatLabelled(`  ${usageOf(one)}`, column, one.shape.description ?? "", 120),
 ])
 
 export const judgeHelp = `quorate judge HISTORY…

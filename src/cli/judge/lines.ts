@@ -1,7 +1,7 @@
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
 import { short } from "../../oracle/history/shortened.ts"
-import { printable } from "../../support/printable.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import {
   impossibleText,
@@ -18,8 +18,8 @@ import {
 export function verdictLines(name: string, verdict: HistoryReport["verdict"], io: Io): readonly string[] {
   const { good, bad, strong } = paintFor(io)
   const paint = verdict === "allowed" ? good : verdict === "violated" ? bad : String
-  return wrapped(
-    `${paint(marks[verdict])} ${strong(verdict)}: ${printable(name)}: ${meanings[verdict]}`,
+  return wrapText(
+    `${paint(marks[verdict])} ${strong(verdict)}: ${escapeControlCharacters(name)}: ${meanings[verdict]}`,
     io.width,
     "",
     "  ",
@@ -32,7 +32,7 @@ export function detailLines(judged: Judged, io: Io): readonly string[] {
   const others = otherViolations(judged).flatMap((text) => paragraph(text, io, "", "  "))
   return [
     violation === undefined
-      ? [`  Checked: ${counted(operations, "response")} about ${counted(parts, "part")} of the system`]
+      ? [`  Checked: ${formatCount(operations, "response")} about ${formatCount(parts, "part")} of the system`]
       : violationLines(violation, placeOf(judged.history), io),
     others.length === 0 ? [] : ["", ...others],
     notJudged(judged).flatMap((text) => paragraph(text, io)),
@@ -42,12 +42,12 @@ export function detailLines(judged: Judged, io: Io): readonly string[] {
 export const witnessLines = ({ witness }: HistoryReport, io: Io): readonly string[] =>
   witness.flatMap(({ part, lines }) => [
     "",
-    paintFor(io).strong(printable(part)),
-    ...lines.map((line) => `  ${printable(short(line))}`),
+    paintFor(io).strong(escapeControlCharacters(part)),
+    ...lines.map((line) => `  ${escapeControlCharacters(short(line))}`),
   ])
 
 const paragraph = (text: string, { width }: Io, first = "  ", rest = "    "): readonly string[] =>
-  wrapped(printable(text), width, first, rest)
+  wrapText(escapeControlCharacters(text), width, first, rest)
 
 function violationLines(violation: HistoryViolation, place: string, io: Io): readonly string[] {
   const { line, allowed, promise: property, anomaly, matters } = violation

@@ -1,6 +1,6 @@
 import type { History } from "../../oracle/history/read/history.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracle/history/report.ts"
-import { grouped } from "../../support/text.ts"
+import { formatNumber } from "../../support/text.ts"
 
 /** A history with its verdict. */
 export interface Judged {
@@ -42,7 +42,9 @@ export const otherViolations = ({ history, report }: Judged): readonly string[] 
 export function notJudged({ history, report, cause }: Judged): readonly string[] {
   const { stoppedAt, undecided, leftOut } = report
   const place = placeOf(history).toLowerCase()
-  const when = stoppedAt ? `after ${place} ${grouped(stoppedAt)} was read` : "before the first operation was checked"
+  const when = stoppedAt
+    ? `after ${place} ${formatNumber(stoppedAt)} was read`
+    : "before the first operation was checked"
   return [
     ...(stoppedAt === undefined ? [] : [`${cause} ${when}.`]),
     ...undecided.map(({ part, line }) =>

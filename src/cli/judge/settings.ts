@@ -2,8 +2,8 @@ import { settingsBySystem } from "../../oracle/history/judge-history.ts"
 import { type History, headerOf } from "../../oracle/history/read/history.ts"
 import { unlessStopped } from "../../oracle/history/read/limits.ts"
 import { QuorateError } from "../../support/errors.ts"
-import type { Shape } from "../../support/shape.ts"
-import { listed } from "../../support/text.ts"
+import type { SchemaShape } from "../../support/shape.ts"
+import { formatList } from "../../support/text.ts"
 import { type Options, oneOf } from "../input/arguments.ts"
 
 /** A key of a system's `config`, as an option. */
@@ -12,7 +12,7 @@ export interface Setting {
   readonly key: string
   /** Without the hyphens before it. */
   readonly option: string
-  readonly shape: Shape
+  readonly shape: SchemaShape
 }
 
 export const settings: readonly Setting[] = [...settingsBySystem].flatMap(([system, keys]) =>
@@ -47,7 +47,7 @@ export function configFor(history: History, values: Values): Values {
 
 function notFor({ name }: History, system: string, { option, system: owner }: Setting): QuorateError {
   const valid = settings.filter((one) => one.system === system).map((one) => `--${one.option}`)
-  const has = valid.length === 0 ? "no settings" : listed(valid)
+  const has = valid.length === 0 ? "no settings" : formatList(valid)
   return new QuorateError(
     "USAGE",
     `--${option} is for ${owner}, and ${name} is a history of ${system}, which has ${has}`,

@@ -1,10 +1,10 @@
 import { join } from "node:path"
-import { type Knockout, knockout as knockoutOf } from "../../commands/knockout/knockout.ts"
+import { type KnockoutResult, knockout as knockoutOf } from "../../commands/knockout/knockout.ts"
 import type { KnockoutRow } from "../../commands/knockout/row.ts"
-import { changeText } from "../../commands/knockout/rule-change.ts"
+import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import { findScenario } from "../../formats/spec/find-scenario.ts"
 import { readRules } from "../../formats/spec/rules.ts"
-import { type RunSettings, readScenario, type Scenario, withoutKnownHarm } from "../../formats/spec/scenario.ts"
+import { type RunSettings, readScenario, type Scenario, withoutExpectedFailures } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Context } from "../context.ts"
 import { exitCodes, exitInterrupted } from "../exit.ts"
@@ -34,7 +34,7 @@ export function knockout(args: readonly string[], context: Context): number {
   if (more.length > 0) throw new QuorateError("USAGE", `knockout: expected one scenario, found ${more.join(" ")} too`)
   const { path, shownAs } = findScenario(given, root)
   const overrides = setOptions(values.set, args)
-  const scenario = withoutKnownHarm(readScenario(path, systems, { overrides, shownAs, root }))
+  const scenario = withoutExpectedFailures(readScenario(path, systems, { overrides, shownAs, root }))
   for (const note of scenario.notes) io.err(`note: ${note}`)
   const budget = duration("budget", values.budget) ?? usualBudget
   const runs = wholeNumber("runs", values.runs, 1)
@@ -48,7 +48,12 @@ export function knockout(args: readonly string[], context: Context): number {
   return found.unchanged.breaks.length > 0 ? exitCodes.violated : 0
 }
 
-function search(scenario: Scenario, settings: RunSettings, budget: number, { io, root, systems }: Context): Knockout {
+function search(
+  scenario: Scenario,
+  settings: RunSettings,
+  budget: number,
+  { io, root, systems }: Context,
+): KnockoutResult {
   const end = io.now() + budget
   return knockoutOf(scenario, systems, {
     root,
@@ -73,7 +78,7 @@ function search(scenario: Scenario, settings: RunSettings, budget: number, { io,
 /** A line for each change as soon as its result is known: the matrix can only be printed at the end. */
 function reportRow(row: KnockoutRow, io: Io): void {
   const known = row.broken.map(({ property, length }) => `${property} ${length}`).join(", ")
-  const line = `… ${changeText(row.change)}: ${known === "" ? "nothing so far" : known}`
+  const line = `… ${formatRuleChange(row.change)}: ${known === "" ? "nothing so far" : known}`
   if (io.isTerminal) io.status(line)
   else io.err(line)
 }

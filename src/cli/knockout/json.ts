@@ -1,11 +1,11 @@
-import { gapsOf } from "../../commands/knockout/gaps.ts"
-import type { Knockout } from "../../commands/knockout/knockout.ts"
-import { changeText } from "../../commands/knockout/rule-change.ts"
+import { findGaps } from "../../commands/knockout/gaps.ts"
+import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
+import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 
 /** What `knockout --json` prints. */
-export function knockoutJson(scenario: Scenario, settings: RunSettings, found: Knockout) {
-  const gaps = gapsOf(found)
+export function knockoutJson(scenario: Scenario, settings: RunSettings, found: KnockoutResult) {
+  const gaps = findGaps(found)
   return {
     scenario: scenario.file,
     model: scenario.system.name,
@@ -31,7 +31,7 @@ export function knockoutJson(scenario: Scenario, settings: RunSettings, found: K
       unnoticed: broken.length === 0 ? why : null,
     })),
     gaps: {
-      losses: gaps.changes.map(({ change }) => changeText(change)),
+      losses: gaps.changes.map(({ change }) => formatRuleChange(change)),
       promises: gaps.properties.map(({ name }) => name),
     },
   }

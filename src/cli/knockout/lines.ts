@@ -1,14 +1,14 @@
-import { gapsOf } from "../../commands/knockout/gaps.ts"
-import type { Knockout } from "../../commands/knockout/knockout.ts"
-import type { BrokenProperty, KnockoutRow } from "../../commands/knockout/row.ts"
-import { changeText } from "../../commands/knockout/rule-change.ts"
+import { findGaps } from "../../commands/knockout/gaps.ts"
+import type { KnockoutResult } from "../../commands/knockout/knockout.ts"
+import type { KnockoutRow, KnockoutViolation } from "../../commands/knockout/row.ts"
+import { formatRuleChange } from "../../commands/knockout/rule-change.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
-import { columns } from "../../support/columns.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { alignColumns } from "../../support/columns.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 /** The matrix, the meaning of its columns, which rule protects which property, and the gaps. */
-export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): readonly string[] {
+export function knockoutLines(scenario: Scenario, found: KnockoutResult, io: Io): readonly string[] {
   const { strong } = paintFor(io)
   const { rows, properties, unchanged } = found
   const names = properties
@@ -23,10 +23,10 @@ export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): read
     body.length === 0 ? [] : ["", strong(title), ...body]
   return [
     `${strong("Each rule changed in turn")}: ${scenario.file}`,
-    ...wrapped(scenario.about, io.width, "  "),
+    ...wrapText(scenario.about, io.width, "  "),
     ...lines(
       "Violated without any change, and left out below",
-      unchanged.breaks.map(({ property, length }) => `  ${property}, in ${counted(length, "step")}`),
+      unchanged.breaks.map(({ property, length }) => `  ${property}, in ${formatCount(length, "step")}`),
     ),
     ...blocks(names, files, io).flatMap((block) => ["", ...matrixLines(found, names, block, files)]),
     "",
@@ -49,7 +49,7 @@ export function knockoutLines(scenario: Scenario, found: Knockout, io: Io): read
       "Changes that violate a property, although the rule's entry explains why they would not",
       rows.flatMap((row) =>
         row.broken.length > 0 && row.why !== null
-          ? wrapped(`${changeText(row.change)}: ${row.why}`, io.width, "  ", "    ")
+          ? wrapText(`${formatRuleChange(row.change)}: ${row.why}`, io.width, "  ", "    ")
           : [],
       ),
     ),
@@ -72,14 +72,14 @@ const labelWidth = 24
 const cellWidth = (files: readonly string[]): number => (files.length > 26 ? 6 : 5)
 
 function matrixLines(
-  { rows }: Knockout,
+  { rows }: KnockoutResult,
   names: readonly string[],
   block: readonly string[],
   files: readonly string[],
 ): readonly string[] {
   const widths = [labelWidth, ...block.map(() => cellWidth(files))]
   const line = (label: string, cells: readonly string[]): readonly string[] =>
-    columns([[label, ...cells]], { widths, gap: "" })
+    alignColumns([[label, ...cells]], { widths, gap: "" })
   return [
     ...line(
       "",
@@ -106,14 +106,14 @@ function cell({ here, broken, isPossible }: KnockoutRow, name: string, files: re
 const letter = (index: number): string =>
   index < 26 ? String.fromCharCode(97 + index) : `${letter(Math.floor(index / 26) - 1)}${letter(index % 26)}`
 
-const placeText = (file: string, by: BrokenProperty["by"]): string =>
+const placeText = (file: string, by: KnockoutViolation["by"]): string =>
   by === "trace" ? file : `runs in the scenario of ${file}`
 
-function protectors({ rows }: Knockout, name: string, index: number, io: Io): readonly string[] {
+function protectors({ rows }: KnockoutResult, name: string, index: number, io: Io): readonly string[] {
   const rules = new Set(
     rows.filter(({ broken }) => broken.some(({ property }) => property === name)).map(({ change }) => change.rule.id),
   )
-  return wrapped(`${index + 1} ${name}: ${[...rules].join(", ")}`, io.width, "  ", "       ")
+  return wrapText(`${index + 1} ${name}: ${[...rules].join(", ")}`, io.width, "  ", "       ")
 }
 
 /** Why a change violates no property, or that this is a gap. */
@@ -123,17 +123,19 @@ function unnoticedLines(row: KnockoutRow, io: Io): readonly string[] {
   const says = !row.isPossible
     ? "the scenario cannot be built with it"
     : (row.why ?? (first === undefined ? `a gap: no property was violated by it${triedText(row)}` : togetherText(row)))
-  return wrapped(`${changeText(row.change)}: ${says}`, io.width, "  ", "    ")
+  return wrapText(`${formatRuleChange(row.change)}: ${says}`, io.width, "  ", "    ")
 }
 
 function triedText({ here, small }: KnockoutRow): string {
   const parts = [
     ...(here === null ? ["this scenario was not tried"] : []),
     ...(here?.isCut === true && here.runsMax > 0
-      ? [`only ${here.runs} of ${counted(here.runsMax, "run")} were made here`]
+      ? [`only ${here.runs} of ${formatCount(here.runsMax, "run")} were made here`]
       : []),
     ...(here?.isCut === true && here.runsMax === 0 ? ["the search here was stopped early"] : []),
-    ...(small.tried < small.of ? [`only ${small.tried} of ${counted(small.of, "smaller scenario")} were tried`] : []),
+    ...(small.tried < small.of
+      ? [`only ${small.tried} of ${formatCount(small.of, "smaller scenario")} were tried`]
+      : []),
   ]
   return parts.length === 0 ? "" : `, but ${parts.join(", and ")}`
 }
@@ -143,14 +145,14 @@ function togetherText({ together, change }: KnockoutRow): string {
     const others = Object.entries(set)
       .filter(([id]) => id !== change.rule.id)
       .map(([id, value]) => `${id}=${value}`)
-    return `${property} in ${counted(length, "step")} together with ${others.join(" and ")} (${file})`
+    return `${property} in ${formatCount(length, "step")} together with ${others.join(" and ")} (${file})`
   })
   return `alone it violates nothing. It violates ${combinations.join("; ")}`
 }
 
 /** The properties that no single change violates, with the rules that they rest on. */
-function unprotectedLines(found: Knockout, io: Io): readonly string[] {
-  const gaps = gapsOf(found).properties
+function unprotectedLines(found: KnockoutResult, io: Io): readonly string[] {
+  const gaps = findGaps(found).properties
   const { rows, properties, unchanged } = found
   const isBroken = (name: string): boolean =>
     rows.some(({ broken }) => broken.some(({ property }) => property === name)) ||
@@ -166,18 +168,18 @@ function unprotectedLines(found: Knockout, io: Io): readonly string[] {
         : `only several changes together violate it: ${Object.entries(both?.set ?? {})
             .map(([id, value]) => `${id}=${value}`)
             .join(" and ")} (${both?.file})`
-      return wrapped(`${name}: ${says}`, io.width, "  ", "    ")
+      return wrapText(`${name}: ${says}`, io.width, "  ", "    ")
     })
 }
 
-function summary(found: Knockout, { engine = "random" }: RunSettings): string {
+function summary(found: KnockoutResult, { engine = "random" }: RunSettings): string {
   const { rows } = found
-  const { changes, properties } = gapsOf(found)
+  const { changes, properties } = findGaps(found)
   const broken = rows.filter((row) => row.broken.length > 0).length
   const cut = rows.filter(({ here, isPossible }) => isPossible && (here === null || here.isCut)).length
   const what = engine === "random" ? "random runs" : "searches"
   return [
-    `${broken} of ${counted(rows.length, "change")} violate a property. Gaps: ${counted(changes.length, "change")}, ${counted(properties.length, "property", "properties")}.`,
+    `${broken} of ${formatCount(rows.length, "change")} violate a property. Gaps: ${formatCount(changes.length, "change")}, ${formatCount(properties.length, "property", "properties")}.`,
     ...(cut === 0 ? [] : [`The ${what} of ${cut} were stopped early; --budget gives them more time.`]),
   ].join(" ")
 }

@@ -1,4 +1,4 @@
-import { dataText } from "../../engine/data.ts"
+import { toCanonicalJson } from "../../engine/data.ts"
 import { type Action, applyStep, enabledSteps, initialState, type Model } from "../../engine/index.ts"
 import { isMap } from "../../support/text.ts"
 
@@ -38,7 +38,7 @@ export function fieldsOf(lists: readonly (readonly unknown[])[]): readonly Field
     const values = first.filter((choice) => name in choice).map((choice) => choice[name])
     return {
       name,
-      values: [...new Map(values.map((value) => [dataText(value), value])).values()],
+      values: [...new Map(values.map((value) => [toCanonicalJson(value), value])).values()],
       isOptional: records.flat().some((choice) => !(name in choice)),
     }
   })

@@ -5,10 +5,10 @@ import { isTest, projectFiles } from "../../../test/project-files.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { narrowTerminal, quorate, rowsOf, toyDemonstration, toyRoot } from "../../../test/toy-io.ts"
 import { findStep } from "../../engine/walk.ts"
-import { scenarioNames } from "../../formats/spec/find-scenario.ts"
-import { override, parseOverride } from "../../formats/spec/overrides.ts"
+import { listScenarioNames } from "../../formats/spec/find-scenario.ts"
+import { applyOverrides, parseOverride } from "../../formats/spec/overrides.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { type ListedModel, listedModel } from "./model.ts"
 import { addingSettings } from "./variants.ts"
@@ -44,7 +44,7 @@ test("list fits one screen, and names every scenario, then every model, then the
     .replaceAll(/(\S+){([^}]*)}/g, (_, folder: string, names: string) => names.replaceAll(/[\w-]+/g, `${folder}$&`))
     .split("\n\n")
     .map((part) => part.split(/[\s,]+/))
-  expect(scenarios).toEqual(expect.arrayContaining([...scenarioNames(packageRoot)]))
+  expect(scenarios).toEqual(expect.arrayContaining([...listScenarioNames(packageRoot)]))
   expect(models).toEqual(expect.arrayContaining(systems.map(({ name }) => name)))
   expect(next).toContain("--verbose")
 })
@@ -101,9 +101,9 @@ describe("the models of the package", () => {
       const wrong = models.flatMap(({ actions }, index) => {
         const system = systems[index] as System
         const fixed = actions.filter(({ dependsOnState }) => !dependsOnState)
-        return [...groupedBy(fixed, ({ needs }) => needs.join()).values()].flatMap((same) => {
+        return [...groupBy(fixed, ({ needs }) => needs.join()).values()].flatMap((same) => {
           const overrides = same[0].needs.map((text) => parseOverride(text.replace(/=.*\|/, "=")))
-          const model = system.model(override(system, system.config.parse({}), overrides))
+          const model = system.model(applyOverrides(system, system.config.parse({}), overrides))
           return same.filter(({ name, example }) => !findStep(model, model.initial, { action: name, choice: example }))
         })
       })

@@ -1,11 +1,11 @@
-import { scenarioFile, scenarioNames } from "../../formats/spec/find-scenario.ts"
+import { listScenarioNames, scenarioFile } from "../../formats/spec/find-scenario.ts"
 import { readScenario, type Scenario } from "../../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { columns } from "../../support/columns.ts"
+import { groupBy } from "../../support/collections.ts"
+import { alignColumns } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { wrapped } from "../../support/text.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
@@ -26,11 +26,11 @@ export function list(args: readonly string[], { io, root, systems, help }: Conte
   }
   if (values.json !== true && values.verbose !== true) {
     const modelNames = systems.map(({ name }) => name)
-    for (const line of overviewLines(scenarioNames(root), modelNames, io)) io.out(line)
+    for (const line of overviewLines(listScenarioNames(root), modelNames, io)) io.out(line)
     return 0
   }
   const models = systems.map(modelOf)
-  const scenarios = scenarioNames(root).map((name) => {
+  const scenarios = listScenarioNames(root).map((name) => {
     const { path, shownAs } = scenarioFile(name, root)
     return scenarioRow(name, readScenario(path, systems, { shownAs, root }))
   })
@@ -42,7 +42,7 @@ export function list(args: readonly string[], { io, root, systems, help }: Conte
 function systemCalled(wanted: string, systems: readonly System[]): System {
   const found = systems.find(({ name }) => name === wanted)
   if (found !== undefined) return found
-  const valid = suggestion(
+  const valid = formatSuggestion(
     wanted,
     systems.map(({ name }) => name),
   )
@@ -74,7 +74,7 @@ function lines(
     "",
     ...models.flatMap(({ name, about, actions, properties }) => [
       strong(`Model ${name}`),
-      ...wrapped(about, io.width, "  "),
+      ...wrapText(about, io.width, "  "),
       `  ${actions.length} actions, ${properties.length} properties and goals:`,
       ...properties.flatMap((property) => entry(property.name, [], property.says, io)),
       "",
@@ -103,13 +103,13 @@ function overviewLines(scenarios: readonly string[], models: readonly string[], 
   const others = scenarios.filter((name) => !main.some(([one]) => one === name))
   return [
     strong("Scenarios"),
-    ...columns(main.map(([name, about]) => [`  ${name}`, about])),
-    ...(others.length === 0 ? [] : wrapped(`More: ${byFolder(others)}`, io.width, "  ", "    ")),
+    ...alignColumns(main.map(([name, about]) => [`  ${name}`, about])),
+    ...(others.length === 0 ? [] : wrapText(`More: ${byFolder(others)}`, io.width, "  ", "    ")),
     "",
     strong("Models"),
-    ...wrapped(byFolder(models), io.width, "  "),
+    ...wrapText(byFolder(models), io.width, "  "),
     "",
-    ...columns([
+    ...alignColumns([
       [`${io.program} check SCENARIO`, "run a scenario"],
       [`${io.program} list MODEL`, "its properties, budgets and actions"],
       [`${io.program} list --verbose`, "describe every scenario and model"],
@@ -119,7 +119,7 @@ function overviewLines(scenarios: readonly string[], models: readonly string[], 
 
 /** Writes a shared prefix once: `published/{kraft, zab}`. */
 const byFolder = (names: readonly string[]): string =>
-  [...groupedBy(names, (name) => name.slice(0, name.lastIndexOf("/") + 1))]
+  [...groupBy(names, (name) => name.slice(0, name.lastIndexOf("/") + 1))]
     .flatMap(([folder, group]) =>
       folder === "" || group.length === 1
         ? group

@@ -1,14 +1,14 @@
 import { stringify } from "yaml"
 import type { ActionKind } from "../../engine/index.ts"
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import type { Field } from "./choices.ts"
 import type { ListedAction, ListedBudget, ListedModel, ListedProperty } from "./model.ts"
 
 /** A name with a few facts, and a text below it. */
 export function entry(name: string, facts: readonly string[], text: string, io: Io): readonly string[] {
-  const head = facts.length === 0 ? [`  ${name}`] : wrapped(facts.join(" · "), io.width, `  ${name}  `, "      ")
-  return [...head, ...(text === "" ? [] : wrapped(text, io.width, "      "))]
+  const head = facts.length === 0 ? [`  ${name}`] : wrapText(facts.join(" · "), io.width, `  ${name}  `, "      ")
+  return [...head, ...(text === "" ? [] : wrapText(text, io.width, "      "))]
 }
 
 /** Our kinds of properties, with the usual word for each. */
@@ -33,14 +33,14 @@ export function modelLines({ name, about, properties, budgets, actions }: Listed
   const section = (title: string, says: string, entries: readonly (readonly string[])[]): readonly string[] =>
     entries.length === 0
       ? []
-      : ["", ...wrapped(`${title} (${entries.length}): ${says}`, io.width).map(strong), ...entries.flat()]
+      : ["", ...wrapText(`${title} (${entries.length}): ${says}`, io.width).map(strong), ...entries.flat()]
   const chosen = (isWanted: (one: ListedProperty) => boolean): readonly (readonly string[])[] =>
     properties.filter(isWanted).map((one) => propertyLines(one, io))
   const isGoal = ({ kind }: ListedProperty): boolean => kind === "sometimes"
   const isConditional = ({ onRequest, condition }: ListedProperty): boolean => onRequest || condition !== null
   return [
     strong(`Model ${name}`),
-    ...wrapped(about, io.width, "  "),
+    ...wrapText(about, io.width, "  "),
     ...section(
       "Properties",
       "checked by default",

@@ -1,8 +1,8 @@
 import type { Model, Property } from "../../engine/index.ts"
 import { ruleChoices } from "../../formats/spec/choices.ts"
-import { override, parseOverride } from "../../formats/spec/overrides.ts"
+import { applyOverrides, parseOverride } from "../../formats/spec/overrides.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { shapeOf, shapesAt } from "../../support/shape.ts"
 
 /**
@@ -64,7 +64,11 @@ export function variantsOf(system: System): readonly Variant[] {
   const defaults = system.config.parse({})
   return [[], ...addingSettings.filter((settings) => settings.every(isKnown))].flatMap((settings) =>
     grains.map((grain) => {
-      const config = override(system, defaults, [...quick, ...(grain ? [grain] : []), ...settings].map(parseOverride))
+      const config = applyOverrides(
+        system,
+        defaults,
+        [...quick, ...(grain ? [grain] : []), ...settings].map(parseOverride),
+      )
       return { settings, grain, model: system.model(config), properties: propertiesByName(system, config) }
     }),
   )
@@ -84,7 +88,7 @@ export function foundIn<T extends { readonly name: string }>(
 ): readonly Found<T>[] {
   const levels = new Set(variants.map(({ grain }) => grain)).size
   const everywhere = variants.flatMap((variant) => among(variant).map((one) => ({ one, ...variant })))
-  return [...groupedBy(everywhere, ({ one }) => one.name).values()].map(([first, ...others]) => {
+  return [...groupBy(everywhere, ({ one }) => one.name).values()].map(([first, ...others]) => {
     const more = others.filter(({ settings }) => settings === first.settings).map(({ grain }) => grain?.split("=")[1])
     const level = more.length + 1 < levels ? [[first.grain, ...more].join("|")] : []
     return { all: [first.one, ...others.map(({ one }) => one)], needs: [...level, ...first.settings] }

@@ -2,7 +2,7 @@ import { rmSync } from "node:fs"
 import { expect, test } from "vitest"
 import { fileIn, narrowTerminal, quorate, type Result, rowsOf, toyRoot } from "../../../test/toy-io.ts"
 import { jugs } from "../../../test/toy-systems.ts"
-import { digestOf } from "../../commands/check/shard-json.ts"
+import { hashData } from "../../commands/check/shard-json.ts"
 import type { Io } from "../io.ts"
 
 const root = toyRoot()
@@ -68,7 +68,7 @@ test("shards that --budget stopped count with the runs that they made, and the b
 function ofOtherBuild(): string {
   const { checksum: _, ...content } = JSON.parse(second).shard
   content.tally.steps += 1
-  return JSON.stringify({ shard: { ...content, checksum: digestOf(content) } })
+  return JSON.stringify({ shard: { ...content, checksum: hashData(content) } })
 }
 
 test.each([

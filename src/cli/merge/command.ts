@@ -1,7 +1,7 @@
-import { modelDigest, type ShardJson } from "../../commands/check/shard-json.ts"
-import { type Extension, extendSystems } from "../../formats/spec/extension.ts"
-import { scenarioOf } from "../../formats/spec/scenario.ts"
-import { commandLine } from "../../support/command-line.ts"
+import { hashModel, type ShardJson } from "../../commands/check/shard-json.ts"
+import { extendSystems, type SystemExtension } from "../../formats/spec/extension.ts"
+import { buildScenario } from "../../formats/spec/scenario.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { version } from "../../support/version.ts"
 import { parseText } from "../../support/yaml/document.ts"
@@ -24,7 +24,12 @@ export function merge(args: readonly string[], context: Context): Exit {
   return withModule(own.module, context, (extension) => mergeShards(files, own, extension, context))
 }
 
-function mergeShards(files: readonly string[], own: CheckRequest, extension: Extension, context: Context): number {
+function mergeShards(
+  files: readonly string[],
+  own: CheckRequest,
+  extension: SystemExtension,
+  context: Context,
+): number {
   const { io, root } = context
   const systems = extendSystems(context.systems, extension)
   const shards = completeShards(files, version(root))
@@ -36,7 +41,7 @@ function mergeShards(files: readonly string[], own: CheckRequest, extension: Ext
     const advice =
       source.module === undefined
         ? "it ran without a module. Leave out --module"
-        : `it ran with ${commandLine("--module", source.module)}. Pass the same module, unchanged`
+        : `it ran with ${formatCommandLine("--module", source.module)}. Pass the same module, unchanged`
     throw new QuorateError("USAGE", `${first.file}: ${advice}`)
   }
   const request: CheckRequest = {
@@ -51,8 +56,8 @@ function mergeShards(files: readonly string[], own: CheckRequest, extension: Ext
     strict,
     isEndless,
   }
-  const scenario = scenarioOf(parseText(source.text, source.file), systems, request.overrides, root)
-  if (modelDigest(scenario) !== model)
+  const scenario = buildScenario(parseText(source.text, source.file), systems, request.overrides, root)
+  if (hashModel(scenario) !== model)
     throw new QuorateError(
       "FILE",
       `${first.file}: its scenario builds a different model here. Merge with the build of Quorate that ran the shards`,

@@ -1,7 +1,7 @@
-import { digestOf, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
+import { hashData, type ShardJson, shardSchema } from "../../commands/check/shard-json.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 
 /** A shard without its tally. The tallies of hundreds of shards would not fit into memory together. */
@@ -21,7 +21,7 @@ export function completeShards(files: readonly string[], version: string): reado
   let first: ShardFile | undefined
   for (const file of files) {
     const { tally, ...rest } = readShard(file, version)
-    const shard = { ...rest, file, tallyDigest: digestOf(tally), steps: tally.steps, isBroken: tally.broken !== null }
+    const shard = { ...rest, file, tallyDigest: hashData(tally), steps: tally.steps, isBroken: tally.broken !== null }
     first ??= shard
     refuseForeign(shard, first)
     byIndex.set(shard.index, betterOf(byIndex.get(shard.index) ?? shard, shard))
@@ -83,7 +83,7 @@ function refuseMissing(byIndex: ReadonlyMap<number, ShardFile>, count: number): 
   const more = missing > named.length ? ` and ${missing - named.length} more` : ""
   throw new QuorateError(
     "FILE",
-    `merge: expected ${counted(count, "shard")}, found ${byIndex.size}. Missing: ${named.join(", ")}${more}. Run each with check --shard, and merge again`,
+    `merge: expected ${formatCount(count, "shard")}, found ${byIndex.size}. Missing: ${named.join(", ")}${more}. Run each with check --shard, and merge again`,
   )
 }
 
@@ -114,7 +114,7 @@ export function readShard(file: string, version: string): ShardJson {
 }
 
 const isIntact = ({ checksum, ...content }: ShardJson): boolean =>
-  checksum === digestOf(content) && content.index <= content.count
+  checksum === hashData(content) && content.index <= content.count
 
 function parsed(text: string): unknown {
   try {

@@ -1,10 +1,10 @@
 import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { unmodelledBugs } from "../../formats/spec/left-out.ts"
+import { listUnmodelledBugs } from "../../formats/spec/left-out.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { compareVersions, lineOf } from "../../formats/spec/versions.ts"
+import { compareVersions, releaseLineOf } from "../../formats/spec/versions.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { counted, listed } from "../../support/text.ts"
+import { formatCount, formatList } from "../../support/text.ts"
 
 /** The commits to the functions that the rules cite were read from this release of Kafka on, except those to the log cleaner. */
 const historyFrom = "3.9"
@@ -23,7 +23,8 @@ export interface Backing {
   readonly backing: string
 }
 
-const kafkaLine = (name: string): string | undefined => (name.startsWith("kafka-") ? lineOf(name.slice(6)) : undefined)
+const kafkaLine = (name: string): string | undefined =>
+  name.startsWith("kafka-") ? releaseLineOf(name.slice(6)) : undefined
 
 /** A recording backs only the model of its mode. One of Kafka backs all profiles of its line. */
 export function backingOf(profile: string, system: string, stored = storedTapes(packageRoot)): Backing {
@@ -32,10 +33,13 @@ export function backingOf(profile: string, system: string, stored = storedTapes(
     .filter((tape) => tape.system === system && (line ? kafkaLine(tape.release) === line : tape.release === profile))
     .map(({ release, name }) => ({ release, file: `spec/tapes/${name}` }))
   const isRead = system !== "compaction" && line !== undefined && compareVersions(line, historyFrom) >= 0
-  const releases = listed([...new Set(tapes.map(({ release }) => release))])
+  const releases = formatList([...new Set(tapes.map(({ release }) => release))])
   const reading = isRead ? "the history of its source" : "its known bugs"
   if (tapes.length > 0)
-    return { tapes, backing: `Backed by ${counted(tapes.length, "recording")} of real ${releases}, and by ${reading}.` }
+    return {
+      tapes,
+      backing: `Backed by ${formatCount(tapes.length, "recording")} of real ${releases}, and by ${reading}.`,
+    }
   if (isRead) return { tapes, backing: `Backed by ${reading}, but by no recording of real servers.` }
   return { tapes, backing: `Backed only by ${reading}, so the model may be safer than that release.` }
 }
@@ -59,5 +63,5 @@ export function unmodelledIn({
   readonly config: unknown
 }): readonly string[] {
   const version = profileIn(system, config)?.split("-").at(-1)
-  return version === undefined ? [] : unmodelledBugs(packageRoot, system, version)
+  return version === undefined ? [] : listUnmodelledBugs(packageRoot, system, version)
 }

@@ -1,10 +1,10 @@
 import { idJson } from "../../formats/spec/bugs.ts"
-import { type Defect, modeOf } from "../../formats/spec/defects.ts"
+import { type CatalogueBug, modeOf } from "../../formats/spec/defects.ts"
 
 export const modeNames = { kraft: "KRaft", zookeeper: "ZooKeeper" } as const
 
 /** Which releases have a bug, and which do not. */
-export function releasesText(defect: Defect): string {
+export function releasesText(defect: CatalogueBug): string {
   const { affected, fixed, isPredicted, rule } = defect
   const mode = modeOf(defect)
   const only = mode === undefined || /ZooKeeper|^no release/.test(affected ?? "") ? "" : `, with ${modeNames[mode]}`
@@ -18,18 +18,18 @@ export function releasesText(defect: Defect): string {
     .join(" ")
 }
 
-export const workaroundText = ({ workaround, harm }: Defect): readonly string[] =>
+export const workaroundText = ({ workaround, harm }: CatalogueBug): readonly string[] =>
   harm === undefined ? [] : [workaround === undefined ? "No workaround is known." : `Workaround: ${workaround}.`]
 
 /** The answer to "am I affected, and what do I do?" */
-export const remedyTexts = (defect: Defect): readonly string[] =>
+export const remedyTexts = (defect: CatalogueBug): readonly string[] =>
   [
     releasesText(defect),
     ...(defect.fix === undefined ? [] : [`The fix: ${defect.fix}`]),
     ...workaroundText(defect),
   ].filter((text) => text !== "")
 
-export const defectJson = (defect: Defect) => ({
+export const defectJson = (defect: CatalogueBug) => ({
   ...idJson(defect),
   says: defect.says,
   harm: defect.harm ?? null,

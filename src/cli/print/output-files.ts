@@ -1,7 +1,7 @@
 import { accessSync, constants, realpathSync, statSync, writeFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
-import { reason } from "../../support/file.ts"
+import { describeFileError } from "../../support/file.ts"
 import type { Io } from "../io.ts"
 import { pageFile } from "./page-file.ts"
 
@@ -56,7 +56,7 @@ export function writeOutput(file: string, text: string, io: Io): boolean {
     writeFileSync(file, text)
     return true
   } catch (error) {
-    io.err(`${file}: the results cannot be written there: ${reason(error)}`)
+    io.err(`${file}: the results cannot be written there: ${describeFileError(error)}`)
     return false
   }
 }

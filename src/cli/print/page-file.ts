@@ -2,7 +2,7 @@ import { rmSync, statSync, writeFileSync } from "node:fs"
 import { dirname, extname } from "node:path"
 import type { PageData } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { reason } from "../../support/file.ts"
+import { describeFileError } from "../../support/file.ts"
 import type { Io } from "../io.ts"
 import { replaceFile } from "../process/replace-file.ts"
 import { pageText } from "./page-text.ts"
@@ -33,7 +33,7 @@ export function writePages(file: string | undefined, pages: readonly PageData[],
       io.err(`Page: ${path}`)
     } catch (error) {
       if (!(error instanceof QuorateError) && !(error instanceof Error && "syscall" in error)) throw error
-      io.err(`note: ${path}: the page cannot be written there: ${reason(error)}`)
+      io.err(`note: ${path}: the page cannot be written there: ${describeFileError(error)}`)
     } finally {
       rmSync(draft, { force: true })
     }

@@ -1,12 +1,12 @@
 import type { Model, Step, Where } from "../../engine/index.ts"
-import { itfText } from "../../formats/picture/itf.ts"
-import { mermaidText } from "../../formats/picture/mermaid.ts"
-import { pictureOf } from "../../formats/picture/picture.ts"
-import { svgText } from "../../formats/picture/svg.ts"
+import { formatItf } from "../../formats/picture/itf.ts"
+import { formatMermaid } from "../../formats/picture/mermaid.ts"
+import { drawDiagram } from "../../formats/picture/picture.ts"
+import { renderSvg } from "../../formats/picture/svg.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { storedForm } from "../../formats/trace/baseline.ts"
-import { storyOf } from "../../formats/trace/story.ts"
-import { findingLines } from "../../formats/trace/story-lines.ts"
+import { toStoredForm } from "../../formats/trace/baseline.ts"
+import { buildTimeline } from "../../formats/trace/story.ts"
+import { formatWhereAndWhy } from "../../formats/trace/story-lines.ts"
 import type { TracePage } from "../../page/page-data.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Io } from "../io.ts"
@@ -62,7 +62,9 @@ export interface DrawnTrace {
 
 /** Where the property is violated, and why. */
 const findingsOf = (trace: DrawnTrace): readonly string[] =>
-  trace.isBroken ? findingLines(storyOf(trace.model, trace), Number.POSITIVE_INFINITY).map((line) => line.trim()) : []
+  trace.isBroken
+    ? formatWhereAndWhy(buildTimeline(trace.model, trace), Number.POSITIVE_INFINITY).map((line) => line.trim())
+    : []
 
 /** The page of a trace. */
 export function tracePage(trace: DrawnTrace): TracePage {
@@ -75,9 +77,9 @@ export function tracePage(trace: DrawnTrace): TracePage {
     isBroken,
     notes: [...findingsOf(trace), ...notes],
     source,
-    picture: pictureOf(model, trace),
+    picture: drawDiagram(model, trace),
     model: { system: system.name, config, property, where, ...(system.extension && { needsModule: true }) },
-    stored: storedForm(system.name, config),
+    stored: toStoredForm(system.name, config),
   }
 }
 
@@ -86,11 +88,13 @@ export function printTraces(form: PrintedForm, traces: readonly DrawnTrace[], io
   const [first] = traces
   if (form === undefined) return
   if (first === undefined) io.err(`note: --${form}: no property is violated, so there is no trace to print`)
-  else if (form === "mermaid") for (const trace of traces) io.out(mermaidText(pictureOf(trace.model, trace), trace))
+  else if (form === "mermaid") for (const trace of traces) io.out(formatMermaid(drawDiagram(trace.model, trace), trace))
   else {
     const { model, source, says } = first
     io.out(
-      form === "svg" ? svgText(pictureOf(model, first), first) : itfText(model, first, { source, description: says }),
+      form === "svg"
+        ? renderSvg(drawDiagram(model, first), first)
+        : formatItf(model, first, { source, description: says }),
     )
     if (traces.length > 1)
       io.err(`note: --${form}: this is the first of ${traces.length} traces; --trace-dir DIR writes them all`)

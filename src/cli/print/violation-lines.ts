@@ -1,11 +1,11 @@
 import type { Model } from "../../engine/index.ts"
 import { inFull } from "../../formats/trace/changes.ts"
-import { stepLines } from "../../formats/trace/steps.ts"
-import { storyOf, type TraceParts } from "../../formats/trace/story.ts"
-import { findingLines, storyLines } from "../../formats/trace/story-lines.ts"
+import { formatStepLines } from "../../formats/trace/steps.ts"
+import { buildTimeline, type TraceParts } from "../../formats/trace/story.ts"
+import { formatTimeline, formatWhereAndWhy } from "../../formats/trace/story-lines.ts"
 import { withChanges } from "../../formats/trace/violation.ts"
-import { whereText } from "../../formats/trace/where.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatWhere } from "../../formats/trace/where.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 /** How much of a trace is printed beside its timeline: every step by name, or with all that it changed. */
@@ -41,12 +41,12 @@ export interface PrintedTrace extends TraceParts {
 export function traceLines(trace: PrintedTrace, shown: Shown, io: Io): readonly string[] {
   const { model, unsettledAfter, where, isBroken } = trace
   const emphasis = paintFor(io)
-  const story = storyOf(model, trace)
-  const place = shown.changes ? whereText(where, { isWhole: true }) : story.place
+  const story = buildTimeline(model, trace)
+  const place = shown.changes ? formatWhere(where, { isWhole: true }) : story.place
   return [
-    ...storyLines(story, { width: io.width, emphasis, isBroken, unsettledAfter }),
-    ...(story.legend === undefined ? [] : wrapped(story.legend, io.width, "  ").map(emphasis.faint)),
-    ...(isBroken ? findingLines({ ...story, place }, io.width) : []),
+    ...formatTimeline(story, { width: io.width, emphasis, isBroken, unsettledAfter }),
+    ...(story.legend === undefined ? [] : wrapText(story.legend, io.width, "  ").map(emphasis.faint)),
+    ...(isBroken ? formatWhereAndWhy({ ...story, place }, io.width) : []),
     ...(shown.steps || shown.changes ? everyStep(trace, shown, io) : []),
   ]
 }
@@ -60,8 +60,8 @@ function everyStep({ model, steps, healing = [], loop = [] }: PrintedTrace, { ch
       ? []
       : [
           "",
-          strong(`${title}${counted(count, "step")}`),
-          ...stepLines(shown.slice(from, from + count), { from: from + 1, faint }),
+          strong(`${title}${formatCount(count, "step")}`),
+          ...formatStepLines(shown.slice(from, from + count), { from: from + 1, faint }),
         ]
   return [
     ...part("Step by step: ", 0, steps.length),

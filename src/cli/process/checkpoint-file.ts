@@ -12,7 +12,7 @@ import {
 import { basename, dirname, join } from "node:path"
 import type { Checkpoint } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { reason } from "../../support/file.ts"
+import { describeFileError } from "../../support/file.ts"
 import { replaceFile } from "./replace-file.ts"
 
 /**
@@ -95,7 +95,9 @@ function loaderOf(path: string): Checkpoint["load"] {
       for (let read = -1; read !== 0 && at < count; at += read)
         read = readSync(file, bytes, at, count - at, position + at)
     } catch (error) {
-      throw new QuorateError("FILE", `${path}: the saved search cannot be read: ${reason(error)}`, { cause: error })
+      throw new QuorateError("FILE", `${path}: the saved search cannot be read: ${describeFileError(error)}`, {
+        cause: error,
+      })
     } finally {
       if (file !== undefined) closeSync(file)
     }

@@ -6,7 +6,7 @@ import { bundledCommand } from "../../../scripts/bundled-command.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { until } from "../../../test/time.ts"
 import { fileIn, quorate, type Result, toyRoot } from "../../../test/toy-io.ts"
-import { failureOf } from "../../engine/exhaustive/parts/shared-meeting.ts"
+import { readFailure } from "../../engine/exhaustive/parts/shared-meeting.ts"
 import { newSharedMemory } from "../../engine/exhaustive/shared-memory.ts"
 import { type Crew, exhaustive } from "../../engine/index.ts"
 import { readScenario } from "../../formats/spec/scenario.ts"
@@ -93,8 +93,8 @@ test.runIf(isThorough)("after a thread has failed, the next search gets a new on
 
   const memory = newSharedMemory({ threads: 2, properties: 0, actions: 0 })
   threads.start({ ...job, system: "unheard of", memory }, 2)
-  await until(() => !failureOf(memory).message.includes("ended before"))
-  expect(failureOf(memory).message).toContain("there is no model unheard of")
+  await until(() => !readFailure(memory).message.includes("ended before"))
+  expect(readFailure(memory).message).toContain("there is no model unheard of")
 
   const start: Crew["start"] = (shared) => threads.start({ ...job, memory: shared }, 2)
   const { workers, states } = exhaustive(model, [], { depth: 6, crew: { threads: 2, start } })

@@ -1,6 +1,6 @@
 import type { MessagePort, Worker } from "node:worker_threads"
 import type { PlanJob, RunsJob, RunsTask, SearchJob, SearchTask } from "../../commands/check/threads/jobs.ts"
-import { fail } from "../../engine/exhaustive/parts/shared-meeting.ts"
+import { recordFailure } from "../../engine/exhaustive/parts/shared-meeting.ts"
 import { helperHeapMegabytes } from "./machine-memory.ts"
 import { startThread } from "./thread.ts"
 
@@ -51,7 +51,7 @@ export function newSearchThreads(ahead: number): SearchThreads {
   ensure(ahead)
   return {
     start(job, threads) {
-      for (const [index, worker] of take(threads - 1, (error) => fail(job.memory, error)).entries()) {
+      for (const [index, worker] of take(threads - 1, (error) => recordFailure(job.memory, error)).entries()) {
         const task: SearchTask = { ...job, thread: index + 1 }
         worker.postMessage(task)
       }

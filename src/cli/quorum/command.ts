@@ -1,5 +1,5 @@
 import { majority, tolerated } from "../../model/quorum/index.ts"
-import { columns } from "../../support/columns.ts"
+import { alignColumns } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
@@ -56,5 +56,5 @@ function why(servers: number): string {
 /** The quorums of some ensembles, a line each. */
 export function quorumLines(servers: readonly number[]): readonly string[] {
   const rows = servers.map(rowFor).map((row) => [row.servers, row.quorum, row.failuresTolerated, row.why].map(String))
-  return columns([["servers", "quorum", "failures tolerated"], ...rows], { right: 3 })
+  return alignColumns([["servers", "quorum", "failures tolerated"], ...rows], { right: 3 })
 }

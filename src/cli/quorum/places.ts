@@ -1,6 +1,6 @@
 import { isHierarchicalQuorum, type WeightedVoter } from "../../model/quorum/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 
 /** The most servers at several sites: every set of them is tried. */
 const serversMax = 15
@@ -75,6 +75,6 @@ export function placesLine({ servers, places, quorum, failuresTolerated, placesT
   let which = `only site ${few} may fail`
   if (placesThatMayFail.length === all) which = "any one site may fail"
   else if (placesThatMayFail.length === 0) which = "no site may fail"
-  const any = counted(failuresTolerated, "server")
+  const any = formatCount(failuresTolerated, "server")
   return `${places.join("+")}: ${quorum} of ${servers} servers can decide, any ${any} may fail; ${which}`
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { quorate } from "../../../test/toy-io.ts"
-import type { Word } from "../../formats/spec/glossary.ts"
+import type { GlossaryEntry } from "../../formats/spec/glossary.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 const explain = (...words: readonly string[]) => quorate(packageRoot, ["explain", ...words], {}, undefined, systems)
@@ -34,7 +34,7 @@ test("a bug of a current release says what real servers did", () => {
 })
 
 test("no two entries share a word", () => {
-  const { terms }: { terms: readonly Word[] } = JSON.parse(explain("--json").out)
+  const { terms }: { terms: readonly GlossaryEntry[] } = JSON.parse(explain("--json").out)
   const words = terms.flatMap(({ term, also }) => [term, ...also]).map((word) => word.toLowerCase())
   expect(words).toContain("mutant")
   expect(words.filter((word, index) => words.indexOf(word) !== index)).toEqual([])

@@ -3,16 +3,16 @@ import { liveSystems, ruleIn, rulesOf } from "../../commands/test/catalog.ts"
 import { kindText, titles } from "../../commands/test/messages/sentences.ts"
 import { propertiesNamed } from "../../engine/index.ts"
 import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
-import { ownWords, type Word } from "../../formats/spec/glossary.ts"
-import { realServersText } from "../../formats/spec/on-real-servers.ts"
+import { allGlossaryEntries, type GlossaryEntry } from "../../formats/spec/glossary.ts"
+import { formatRealServerResult } from "../../formats/spec/on-real-servers.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
-import { readTerms, type Term } from "../../formats/spec/terms.ts"
-import { storyOf } from "../../formats/trace/story.ts"
-import { runOf } from "../../formats/trace/term-run.ts"
+import { type ExplainedTerm, readTerms } from "../../formats/spec/terms.ts"
+import { buildTimeline } from "../../formats/trace/story.ts"
+import { runTermExample } from "../../formats/trace/term-run.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { listed, wrapped } from "../../support/text.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { formatList, wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { paintFor } from "../io.ts"
@@ -36,7 +36,7 @@ export function explain(args: readonly string[], context: Context): number {
   const { values, positionals } = parse("explain", args, {})
   if (values.help === true) return help(explainHelp)
   const withRuns = readTerms(join(root, "spec/terms"))
-  const terms = [...withRuns, ...ownWords]
+  const terms = [...withRuns, ...allGlossaryEntries]
   if (positionals.length === 0) {
     if (values.json === true)
       io.out(JSON.stringify({ terms: terms.map(({ term, also, says }) => ({ term, also, says })) }, null, 2))
@@ -48,7 +48,7 @@ export function explain(args: readonly string[], context: Context): number {
   const explained = term
     ? explanation(term, context)
     : definition(
-        termCalled(given, ownWords) ??
+        termCalled(given, allGlossaryEntries) ??
           bugCalled(given, context) ??
           propertyCalled(given, context) ??
           liveRuleCalled(given) ??
@@ -63,19 +63,19 @@ export function explain(args: readonly string[], context: Context): number {
 /** Case, spaces, dots and hyphens do not matter. */
 const plain = (word: string): string => word.toLowerCase().replaceAll(/[^a-z0-9=]/g, "")
 
-const termCalled = <T extends Word>(given: string, terms: readonly T[]): T | undefined =>
+const termCalled = <T extends GlossaryEntry>(given: string, terms: readonly T[]): T | undefined =>
   terms.find(({ term, also }) => [term, ...also].some((word) => plain(word) === plain(given)))
 
-function bugCalled(given: string, { io, root }: Context): Word | undefined {
+function bugCalled(given: string, { io, root }: Context): GlossaryEntry | undefined {
   const bug = findEntry(given, readBugs(join(root, "spec/bugs")))
   if (bug === undefined) return undefined
-  const real = bug.real === undefined ? "" : ` ${realServersText(bug.real)}`
+  const real = bug.real === undefined ? "" : ` ${formatRealServerResult(bug.real)}`
   const says = `${bug.says}${real} To see it happen: ${io.program} bugs ${bug.id}`
   return { term: bug.id, also: bug.number === undefined ? [] : [bug.number], says }
 }
 
 /** A property in parts names the parts of every model that has it. */
-function propertyCalled(given: string, { systems }: Context): Word | undefined {
+function propertyCalled(given: string, { systems }: Context): GlossaryEntry | undefined {
   const all = systems.flatMap((system) => propertiesByName(system, system.config.parse({})))
   const property = all.find(({ name }) => name === given)
   if (property === undefined) return undefined
@@ -88,7 +88,7 @@ function propertyCalled(given: string, { systems }: Context): Word | undefined {
 }
 
 /** A rule of `quorate test`. Both systems may have one of this name. */
-function liveRuleCalled(given: string): Word | undefined {
+function liveRuleCalled(given: string): GlossaryEntry | undefined {
   const rules = rulesOf(liveSystems).filter(({ name }) => name === ruleIn(given))
   const [rule] = rules
   if (rule === undefined) return undefined
@@ -96,19 +96,19 @@ function liveRuleCalled(given: string): Word | undefined {
   return {
     term: rule.name,
     also: [],
-    says: `${rule.says}. quorate test checks it in ${listed(places)}. Source: ${rule.source}`,
+    says: `${rule.says}. quorate test checks it in ${formatList(places)}. Source: ${rule.source}`,
   }
 }
 
-function refuse(given: string, terms: readonly Word[]): never {
+function refuse(given: string, terms: readonly GlossaryEntry[]): never {
   const words = terms.flatMap(({ term, also }) => [term, ...also])
-  throw new QuorateError("USAGE", `explain: expected a known term, found ${given}${suggestion(given, words)}`)
+  throw new QuorateError("USAGE", `explain: expected a known term, found ${given}${formatSuggestion(given, words)}`)
 }
 
-function overview(terms: readonly Word[], { io }: Context): readonly string[] {
+function overview(terms: readonly GlossaryEntry[], { io }: Context): readonly string[] {
   const { strong } = paintFor(io)
   return [
-    ...terms.flatMap(({ term, says }) => [strong(term), ...wrapped(firstSentence(says), io.width, "  ")]),
+    ...terms.flatMap(({ term, says }) => [strong(term), ...wrapText(firstSentence(says), io.width, "  ")]),
     "",
     `More about one term: ${io.program} explain TERM`,
   ]
@@ -117,31 +117,31 @@ function overview(terms: readonly Word[], { io }: Context): readonly string[] {
 const firstSentence = (text: string): string => /^.*?\.(?= [A-Z]|$)/s.exec(text)?.[0] ?? text
 
 /** A word that has no run. Its JSON has the fields of the others. */
-const definition = ({ term, also, says }: Word, { io }: Context) => ({
+const definition = ({ term, also, says }: GlossaryEntry, { io }: Context) => ({
   lines: [
     `${paintFor(io).strong(term)}${also.length === 0 ? "" : ` (also: ${also.join(", ")})`}`,
-    ...wrapped(says, io.width, "  "),
+    ...wrapText(says, io.width, "  "),
   ],
   json: { term, also, says, rules: [], steps: [] },
 })
 
-function explanation(term: Term, { io, root, systems }: Context) {
+function explanation(term: ExplainedTerm, { io, root, systems }: Context) {
   const { strong, faint } = paintFor(io)
-  const { model, steps: all } = runOf(term, systems)
+  const { model, steps: all } = runTermExample(term, systems)
   const { where } = term
   // Drops the minor steps at the end, which the timeline does not show.
-  const last = storyOf(model, { steps: all, where }).steps.findLast(({ isMinor }) => !isMinor)
+  const last = buildTimeline(model, { steps: all, where }).steps.findLast(({ isMinor }) => !isMinor)
   const steps = all.slice(0, last?.last ?? all.length)
   const rules = readRules(join(root, "spec/rules")).filter(({ id }) => term.rules.includes(id))
   return {
     lines: [
       strong(term.term),
-      ...wrapped(term.says, io.width, "  "),
+      ...wrapText(term.says, io.width, "  "),
       "",
       ...traceLines({ model, steps, where, isBroken: false }, storyOnly, io),
       "",
       ...rules.flatMap(({ id, says, source }) => [
-        ...wrapped(`Rule ${id}: ${says}`, io.width, "  ", "    "),
+        ...wrapText(`Rule ${id}: ${says}`, io.width, "  ", "    "),
         faint(`    ${sourceText(source)}`),
       ]),
     ],

@@ -1,13 +1,13 @@
 import { storedTapes } from "../../commands/lockstep/recording/stored.ts"
 import { profileChoices } from "../../formats/spec/choices.ts"
-import { type LeftOut, leftOutOf } from "../../formats/spec/left-out.ts"
-import { type Profile, profileFor, readProfiles, unknownProfile } from "../../formats/spec/profiles.ts"
-import { releaseNamed } from "../../formats/spec/release-names.ts"
+import { newOmissionFinder, type ProfileOmission } from "../../formats/spec/left-out.ts"
+import { describeUnknownProfile, type Profile, readProfiles, resolveProfile } from "../../formats/spec/profiles.ts"
+import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { columns } from "../../support/columns.ts"
+import { groupBy } from "../../support/collections.ts"
+import { alignColumns } from "../../support/columns.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
@@ -47,7 +47,7 @@ export function profiles(args: readonly string[], { io, root, systems, help }: C
     for (const line of overview(chosen, systems, io)) io.out(line)
     return 0
   }
-  const leftOut = leftOutOf(root, systems)
+  const leftOut = newOmissionFinder(root, systems)
   const complete = chosen.map((profile) => ({ ...profile, leftOut: leftOut(profile) }))
   if (values.json === true) io.out(JSON.stringify({ profiles: complete }, null, 2))
   else
@@ -64,20 +64,23 @@ function profilesNamed(
 ): readonly Profile[] {
   const exact = all.filter(({ name }) => name === given)
   if (exact.length > 0) return exact
-  const product = releaseNamed(given)?.product ?? "kafka"
+  const product = parseReleaseName(given)?.product ?? "kafka"
   const found = systems
     .filter((system) => all.some((one) => one.system === system.name && one.name.startsWith(product)))
-    .map((system) => profileFor(root, given, system, systems))
+    .map((system) => resolveProfile(root, given, system, systems))
     .filter((one) => typeof one !== "string")
   if (found.length === 0)
-    throw new QuorateError("USAGE", `profiles: ${unknownProfile(given, [...new Set(all.map(({ name }) => name))])}`)
+    throw new QuorateError(
+      "USAGE",
+      `profiles: ${describeUnknownProfile(given, [...new Set(all.map(({ name }) => name))])}`,
+    )
   for (const note of new Set(found.flatMap(({ note }) => note ?? []))) io.err(`note: ${note}`)
   return found.map(({ profile }) => profile)
 }
 
 /** A version with what its release does that the model does not. */
 interface Complete extends Profile, Backing {
-  readonly leftOut: readonly LeftOut[]
+  readonly leftOut: readonly ProfileOmission[]
 }
 
 function whole(profile: Complete, all: readonly Profile[], io: Io): readonly string[] {
@@ -86,10 +89,10 @@ function whole(profile: Complete, all: readonly Profile[], io: Io): readonly str
   const isOneOfSeveral = all.some((other) => other.name === name && other.system !== system)
   return [
     `${strong(name)}, as ${version}${isOneOfSeveral ? `, for the model ${system}` : ""}`,
-    ...wrapped(about, io.width, "  "),
-    ...wrapped(backing, io.width, "  "),
+    ...wrapText(about, io.width, "  "),
+    ...wrapText(backing, io.width, "  "),
     ...Object.entries(choices).flatMap(([id, { is, until, backports = [], see }]) =>
-      wrapped(
+      wrapText(
         `${id}=${is}${until === undefined ? "" : ` until ${[...backports, until].join(", ")}`} (${see})`,
         io.width,
         "    ",
@@ -97,7 +100,7 @@ function whole(profile: Complete, all: readonly Profile[], io: Io): readonly str
       ),
     ),
     ...(leftOut.length === 0 ? [] : ["  Not in this profile:"]),
-    ...leftOut.flatMap((one) => wrapped(`${hiddenText(one)} (${foundAt(one)})`, io.width, "    ", "      ")),
+    ...leftOut.flatMap((one) => wrapText(`${hiddenText(one)} (${foundAt(one)})`, io.width, "    ", "      ")),
   ]
 }
 
@@ -113,14 +116,14 @@ function notInDefault(
   const lines = rules.flatMap(({ id, values: [standard] }) => {
     const kept = newest.choices[id]
     if (kept === undefined || kept.is === standard || kept.is !== profile.choices[id]?.is) return []
-    return wrapped(`${id}=${kept.is} (${kept.see}). The default is ${standard}.`, io.width, "    ", "      ")
+    return wrapText(`${id}=${kept.is} (${kept.see}). The default is ${standard}.`, io.width, "    ", "      ")
   })
   const title = `Not in the default, although the newest version (${newest.name}) has it:`
-  return lines.length === 0 ? [] : [...wrapped(title, io.width, "  "), ...lines]
+  return lines.length === 0 ? [] : [...wrapText(title, io.width, "  "), ...lines]
 }
 
 /** The choices that bring something back, as `--set` takes them, or the rule whose entry names it. */
-const foundAt = ({ rule, choice }: LeftOut): string =>
+const foundAt = ({ rule, choice }: ProfileOmission): string =>
   choice === undefined
     ? rule
     : Object.entries(choice)
@@ -144,7 +147,7 @@ function overview(all: readonly (Profile & Backing)[], systems: readonly System[
         ...(value === current ? ["current"] : []),
       ]
       const history = values.toReversed().filter((value) => having(value).length > 0)
-      return [strong(id), ...columns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
+      return [strong(id), ...alignColumns(history.map((value) => [`  ${value}`, having(value).join(", ")]))]
     }),
     "",
     ...backingLines(all, io),
@@ -155,14 +158,14 @@ function overview(all: readonly (Profile & Backing)[], systems: readonly System[
 
 /** For each model, the profiles with the same backing. */
 const backingLines = (all: readonly (Profile & Backing)[], io: Io): readonly string[] =>
-  [...groupedBy(all, ({ system }) => system)].flatMap(([system, own]) => [
+  [...groupBy(all, ({ system }) => system)].flatMap(([system, own]) => [
     paintFor(io).strong(`Profiles of the model ${system}`),
-    ...[...groupedBy(own, ({ backing }) => backing)].flatMap(([backing, same]) => {
+    ...[...groupBy(own, ({ backing }) => backing)].flatMap(([backing, same]) => {
       const names = inRows(
         own.map(({ name }) => name),
         (name) => same.some((one) => one.name === name),
       )
-      return wrapped(`${names.join(", ")}: ${backing}`, io.width, "  ", "    ")
+      return wrapText(`${names.join(", ")}: ${backing}`, io.width, "  ", "    ")
     }),
   ])
 

@@ -1,10 +1,10 @@
 import { join } from "node:path"
 import { ruleChoices } from "../../formats/spec/choices.ts"
-import { type Hidden, hiddenBy, type Rule, type RuleSource, readRules } from "../../formats/spec/rules.ts"
+import { type HiddenBug, hiddenBy, type RuleSource, readRules, type SpecRule } from "../../formats/spec/rules.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { wrapped } from "../../support/text.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { parse } from "../input/arguments.ts"
 import { type Io, paintFor } from "../io.ts"
@@ -37,42 +37,42 @@ export function rules(args: readonly string[], { io, root, systems, help }: Cont
 }
 
 /** The rule or the group of rules with this name, or else all rules whose id begins with it. */
-function beginningWith(id: string, all: readonly Rule[]): readonly Rule[] {
+function beginningWith(id: string, all: readonly SpecRule[]): readonly SpecRule[] {
   const named = all.filter((rule) => rule.id === id || rule.id.startsWith(`${id}.`))
   return named.length > 0 || id === "" ? named : all.filter((rule) => rule.id.startsWith(id))
 }
 
-function unknown(id: string, all: readonly Rule[]): QuorateError {
-  const valid = suggestion(
+function unknown(id: string, all: readonly SpecRule[]): QuorateError {
+  const valid = formatSuggestion(
     id,
     all.map((rule) => rule.id),
   )
   return new QuorateError("UNKNOWN_RULE", `rules: expected the id of a rule, or the start of one, found ${id}${valid}`)
 }
 
-function overview(all: readonly Rule[], io: Io): readonly string[] {
+function overview(all: readonly SpecRule[], io: Io): readonly string[] {
   const { strong } = paintFor(io)
   const modelled = all.filter(({ status }) => status === "modelled").length
   return [
     ...all.flatMap(({ id, says, status }) => [
       `${strong(id)}${status === "modelled" ? "" : ` (${status})`}`,
-      ...wrapped(says, io.width, "  "),
+      ...wrapText(says, io.width, "  "),
     ]),
     "",
     `${all.length} rules, ${modelled} of them modelled. One in full: ${io.program} rules ID`,
   ]
 }
 
-function whole(rule: Rule, io: Io, systems: readonly System[]): readonly string[] {
+function whole(rule: SpecRule, io: Io, systems: readonly System[]): readonly string[] {
   const { strong } = paintFor(io)
   const line = (name: string, text: string | undefined): readonly string[] =>
-    text === undefined ? [] : wrapped(`${name}: ${text}`, io.width, "  ", "    ")
+    text === undefined ? [] : wrapText(`${name}: ${text}`, io.width, "  ", "    ")
   const { also = [] } = rule
   const named = also.filter((one) => typeof one === "string")
   return [
     strong(rule.id),
-    ...wrapped(rule.says, io.width, "  "),
-    ...paragraphs(rule.details).flatMap((paragraph) => ["", ...wrapped(paragraph, io.width, "  ")]),
+    ...wrapText(rule.says, io.width, "  "),
+    ...paragraphs(rule.details).flatMap((paragraph) => ["", ...wrapText(paragraph, io.width, "  ")]),
     "",
     ...line("status", rule.status),
     ...line("reason", rule.reason),
@@ -102,7 +102,7 @@ function choiceText(id: string, systems: readonly System[]): string {
 }
 
 /** What older versions did, a line for each: `kip101 from 0.11.0 until 2.0.0 (KIP-279)`. */
-const historyLines = ({ history = [] }: Rule): readonly string[] =>
+const historyLines = ({ history = [] }: SpecRule): readonly string[] =>
   history.map(({ is, from, until, see }, index) => {
     const first = from ?? history[index - 1]?.until
     const versions = [first && `from ${first}`, until && `until ${until}`].filter(Boolean).join(" ")
@@ -110,14 +110,14 @@ const historyLines = ({ history = [] }: Rule): readonly string[] =>
   })
 
 /** What a simplified rule hides, a line for each: `KAFKA-7152 until 2.1.0: …`. */
-function hiddenLines(rule: Rule): readonly string[] {
+function hiddenLines(rule: SpecRule): readonly string[] {
   if (rule.hides === undefined) return []
   const all = hiddenBy(rule)
   return all.length === 0 ? ["no published bug was found"] : all.map(hiddenText)
 }
 
 /** A hidden bug in a line, with the releases that have it where they are known. */
-export function hiddenText({ see, says, from, until }: Hidden): string {
+export function hiddenText({ see, says, from, until }: HiddenBug): string {
   const versions = [from && ` from ${from}`, until && ` until ${until}`].filter(Boolean).join("")
   return `${see}${versions}: ${says}`
 }

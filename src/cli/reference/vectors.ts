@@ -1,4 +1,4 @@
-import { testVectors, vectorSystems } from "../../commands/vectors/index.ts"
+import { generateVectors, vectorSystems } from "../../commands/vectors/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { Context } from "../context.ts"
 import { oneOf, parse, wholeNumber } from "../input/arguments.ts"
@@ -30,7 +30,7 @@ export function vectors(args: readonly string[], { io, help }: Context): number 
     throw new QuorateError("USAGE", `vectors: expected --system with one of ${vectorSystems.join(", ")}, found none`)
   const steps = wholeNumber("steps", values.steps, 1, 100_000) ?? 100
   const seed = wholeNumber("seed", values.seed, -(2 ** 31), 2 ** 31 - 1) ?? 1
-  const lines = testVectors(system, { seed, steps })
+  const lines = generateVectors(system, { seed, steps })
   if (values.json === true) io.out(JSON.stringify([...lines], null, 2))
   else for (const line of lines) io.out(JSON.stringify(line))
   return 0

@@ -1,10 +1,10 @@
-import { type Extension, extendSystems, withoutRules } from "../../formats/spec/extension.ts"
+import { extendSystems, type SystemExtension, withoutRules } from "../../formats/spec/extension.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import { findTrace } from "../../formats/trace/find-trace.ts"
 import { type Judgement, judgeTrace } from "../../formats/trace/judge.ts"
-import { readTrace, type Trace, traceFrom } from "../../formats/trace/read.ts"
+import { buildTrace, readTrace, type Trace } from "../../formats/trace/read.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import type { Context } from "../context.ts"
 import { type Exit, worst } from "../exit.ts"
@@ -48,7 +48,7 @@ export function replay(args: readonly string[], context: Context): Exit {
   if (values.real === true) {
     if (values.module !== undefined)
       throw new QuorateError("USAGE", "--module: expected it without --real, because real servers cannot run your code")
-    const trace = traceFrom(traceDocument(onlyTrace(positionals, values), context), systems, overrides, root)
+    const trace = buildTrace(traceDocument(onlyTrace(positionals, values), context), systems, overrides, root)
     const options = { release: values.release, isJson: values.json === true }
     return import("./real.ts").then(({ replayReal }) => replayReal(trace, options, io))
   }
@@ -61,7 +61,7 @@ export function replay(args: readonly string[], context: Context): Exit {
 function replayOnModel(
   { values, positionals }: ReplayArguments,
   overrides: readonly Override[],
-  extension: Extension,
+  extension: SystemExtension,
   context: Context,
 ): number {
   const { io, root } = context
@@ -75,12 +75,12 @@ function replayOnModel(
   if (stray !== undefined) throw new QuorateError("USAGE", `--${stray}: expected --shrink with it, found none`)
   const results = positionals.map((given): Replayed => {
     const document = traceDocument(given, context)
-    const original = traceFrom(document, systems, overrides, root)
+    const original = buildTrace(document, systems, overrides, root)
     const shrunk = values.shrink && saveShrunk(original, io, duration("budget", values.budget), values["trace-dir"])
     const trace = shrunk ? readTrace(shrunk, systems, [], root) : original
     const judgement = judgeTrace(trace)
     const asRecorded = systems.map((system) => withoutRules(system, addedRules(original)))
-    const outcome = outcomeOf(trace, judgement, () => traceFrom(document, asRecorded, [], root))
+    const outcome = outcomeOf(trace, judgement, () => buildTrace(document, asRecorded, [], root))
     return { trace, judgement, outcome, knownBugs: knownBugsOf({ trace, judgement }, root) }
   })
   for (const [index, result] of results.entries()) {
@@ -120,12 +120,14 @@ function lines({ trace, judgement, outcome, knownBugs }: Replayed, shown: Shown,
   const mark = { "✓": good, "✗": bad, "-": strong }[markOf(outcome)](markOf(outcome))
   const parts = partsOf(trace, judgement)
   return [
-    ...wrapped(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
-    ...[...rulesIn(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) => wrapped(note, io.width, "  ")),
+    ...wrapText(`${file}: ${data.says ?? property.says}`, io.width).map(strong),
+    ...[...rulesIn(trace), ...notes, ...uncheckedNotes(trace)].flatMap((note) => wrapText(note, io.width, "  ")),
     ...traceLines({ ...parts, model, property: property.name }, shown, io),
     "",
-    ...wrapped(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
-    ...[...sentences.slice(1), ...knownBugs.flatMap(bugTexts)].flatMap((sentence) => wrapped(sentence, io.width, "  ")),
+    ...wrapText(`${mark} ${strong(verdict)}: ${sentences[0] ?? ""}`, io.width, "", "  "),
+    ...[...sentences.slice(1), ...knownBugs.flatMap(bugTexts)].flatMap((sentence) =>
+      wrapText(sentence, io.width, "  "),
+    ),
   ]
 }
 

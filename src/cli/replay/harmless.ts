@@ -5,7 +5,7 @@ import { profilePath } from "../../formats/spec/configuration.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { dotted, type Path } from "../../support/problem.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 
 /**
@@ -34,7 +34,7 @@ const ranks: Readonly<Record<string, number>> = { wrong: 0, older: 1, setting: 2
 
 /** Whether `--set` has only corrected rules, one by one or with a later release. A setting only changes how a system is used. */
 function isCorrected(before: Trace, { system, config, overrides }: Trace): boolean {
-  const isChanged = ({ path }: { readonly path: Path }): boolean =>
+  const isChanged = ({ path }: { readonly path: DataPath }): boolean =>
     !sameData(partAt(before.config, path), partAt(config, path))
   const changes = ruleChoicesIn(system, before.config)
     .filter(isChanged)
@@ -43,11 +43,11 @@ function isCorrected(before: Trace, { system, config, overrides }: Trace): boole
       return { id, isWorse: is < was, isCorrection: is > was || is === ranks.older }
     })
   const corrections = [
-    dotted(profilePath(system) ?? []),
+    formatPath(profilePath(system) ?? []),
     ...changes.filter((one) => one.isCorrection).map(({ id }) => id),
   ]
   return (
     !changes.some((one) => one.isWorse) &&
-    overrides.filter(isChanged).every(({ path }) => corrections.includes(dotted(path)))
+    overrides.filter(isChanged).every(({ path }) => corrections.includes(formatPath(path)))
   )
 }

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { explanationsOf } from "../../commands/bugs/explain-violation.ts"
-import { readBugs, readEntryOf } from "../../formats/spec/bugs.ts"
+import { explainViolation } from "../../commands/bugs/explain-violation.ts"
+import { readBugEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { profileIn } from "../../formats/spec/configuration.ts"
-import { type Defect, defectOf } from "../../formats/spec/defects.ts"
+import { type CatalogueBug, toCatalogueBug } from "../../formats/spec/defects.ts"
 import { remedyTexts } from "../print/defect-text.ts"
 import type { Replayed } from "./outcome.ts"
 
@@ -11,14 +11,14 @@ import type { Replayed } from "./outcome.ts"
 export function knownBugsOf(
   { trace, judgement }: Pick<Replayed, "trace" | "judgement">,
   root: string,
-): readonly Defect[] {
+): readonly CatalogueBug[] {
   const folder = join(root, "spec/bugs")
   const [, id] = /^([\w-]+): /.exec(trace.data.says ?? "") ?? []
-  const entry = id !== undefined && existsSync(join(folder, `${id}.yaml`)) ? readEntryOf(id, folder) : ""
-  if (typeof entry !== "string") return [defectOf(entry)]
+  const entry = id !== undefined && existsSync(join(folder, `${id}.yaml`)) ? readBugEntry(id, folder) : ""
+  if (typeof entry !== "string") return [toCatalogueBug(entry)]
   if (judgement.kind !== "violated" || profileIn(trace.system, trace.config) === null || !existsSync(folder)) return []
-  return explanationsOf(trace.data, trace, readBugs(folder)).map(({ bug }) => defectOf(bug))
+  return explainViolation(trace.data, trace, readBugs(folder)).map(({ bug }) => toCatalogueBug(bug))
 }
 
-export const bugTexts = (defect: Defect): readonly string[] =>
+export const bugTexts = (defect: CatalogueBug): readonly string[] =>
   remedyTexts(defect).map((text, at) => (at === 0 ? `Known bug ${defect.id}. ${text}` : text))

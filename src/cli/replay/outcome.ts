@@ -1,11 +1,11 @@
 import type { Refusal, Verdict } from "../../engine/index.ts"
-import type { Defect } from "../../formats/spec/defects.ts"
+import type { CatalogueBug } from "../../formats/spec/defects.ts"
 import { replacedRules } from "../../formats/spec/extension.ts"
 import type { Judgement } from "../../formats/trace/judge.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { stepText } from "../../formats/trace/steps.ts"
+import { formatTraceStep } from "../../formats/trace/steps.ts"
 import { unreachable } from "../../support/errors.ts"
-import { counted, cut, textOf } from "../../support/text.ts"
+import { formatCount, formatData, truncateLine } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
 import { rulesIn } from "../print/backing.ts"
 import { defectJson } from "../print/defect-text.ts"
@@ -23,7 +23,7 @@ export interface Replayed {
   readonly trace: Trace
   readonly judgement: Judgement
   readonly outcome: Outcome
-  readonly knownBugs: readonly Defect[]
+  readonly knownBugs: readonly CatalogueBug[]
 }
 
 /** A tick needs evidence. Steps that merely avoid the violation are neither evidence nor a failure, so they get a dash. */
@@ -54,15 +54,16 @@ export function outcomeOf(trace: Trace, judgement: Judgement, recorded: () => Tr
       const after =
         healing === undefined
           ? ""
-          : `, and ${counted(healing.length, "step")} after faults have stopped ${healing.length === 1 ? "does" : "do"} not repair it`
-      const round = loop.length === 0 ? "" : `; ${counted(loop.length, "step")} repeat forever`
+          : `, and ${formatCount(healing.length, "step")} after faults have stopped ${healing.length === 1 ? "does" : "do"} not repair it`
+      const round = loop.length === 0 ? "" : `; ${formatCount(loop.length, "step")} repeat forever`
       const at = `at step ${step} of ${data.steps.length - leftOut.length}${after}${round}`
       const sentences = [`${property.name} is violated ${at}`, ...leftOutSentences(leftOut, trace)]
       return { verdict: "violated", exitCode: exitCodes.violated, sentences }
     }
     case "fixed": {
       const [first, ...rest] = leftOutSentences(judgement.leftOut, trace)
-      const how = first ?? `${counted(data.steps.length, "step")} ran as recorded, and ${property.name} is not violated`
+      const how =
+        first ?? `${formatCount(data.steps.length, "step")} ran as recorded, and ${property.name} is not violated`
       const verdict = whyHarmless(trace, judgement.leftOut, recorded)
       const sentences = [
         how,
@@ -95,9 +96,11 @@ function leftOutSentences(leftOut: readonly Refusal[], { overrides, system }: Tr
     ...replacedRules(system).map((name) => `your rule ${name}`),
   ].join(", ")
   const later =
-    more.length === 0 ? "" : `, and neither ${more.length === 1 ? "is" : "are"} ${counted(more.length, "later step")}`
+    more.length === 0
+      ? ""
+      : `, and neither ${more.length === 1 ? "is" : "are"} ${formatCount(more.length, "later step")}`
   return [
-    `step ${first.index + 1}, ${stepText(first.step)}, is no longer possible with ${under}${later}`,
+    `step ${first.index + 1}, ${formatTraceStep(first.step)}, is no longer possible with ${under}${later}`,
     `Why: ${first.why}`,
   ]
 }
@@ -105,7 +108,7 @@ function leftOutSentences(leftOut: readonly Refusal[], { overrides, system }: Tr
 function refusalSentences(refusal: Refusal, trace: Trace): readonly string[] {
   const { index, step, why, instead } = refusal
   return [
-    `step ${index + 1}, ${stepText(step)}, is not possible: ${why}`,
+    `step ${index + 1}, ${formatTraceStep(step)}, is not possible: ${why}`,
     `${instead.replace(/^no /, "No ")}.`,
     advice(refusal, trace),
   ]
@@ -121,7 +124,7 @@ function advice({ kind, budget }: Refusal, { system }: Trace): string {
 /** What `replay --json` prints of one trace. */
 export function replayJson({ trace, judgement, outcome: { verdict, sentences }, knownBugs }: Replayed) {
   const [first = "", ...more] = sentences
-  const where = judgement.kind === "violated" ? [`where: ${cut(textOf(judgement.where), 200)}`] : []
+  const where = judgement.kind === "violated" ? [`where: ${truncateLine(formatData(judgement.where), 200)}`] : []
   return {
     verdict: judgement.kind === "fixed" ? "fixed" : verdict,
     outcome: verdict,

@@ -14,7 +14,7 @@ import {
 import type { Trace } from "../../formats/trace/read.ts"
 import { partitionName } from "../../model/broker/index.ts"
 import { unreachable } from "../../support/errors.ts"
-import { counted, listed, wrapped } from "../../support/text.ts"
+import { formatCount, formatList, wrapText } from "../../support/text.ts"
 import { exitCodes } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
 
@@ -25,7 +25,7 @@ export const realExitCodes = {
 } as const satisfies Record<Staged["answer"], number>
 
 export const clusterText = ({ release, mode, brokers, quorum }: ClusterShape): string =>
-  `${release} with ${counted(brokers, "broker")} and ${counted(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`
+  `${release} with ${formatCount(brokers, "broker")} and ${formatCount(quorum, mode === "kraft" ? "KRaft controller" : "ZooKeeper server")}`
 
 function serverText({ is, role, id }: ServerEvent): string {
   const server = `${role === "broker" ? role : "quorum server"} ${id}`
@@ -59,7 +59,7 @@ function requestText(topic: string, request: Request): string {
 export function cueText({ move: { server, requests }, timer, isInPause }: Cue): string {
   if (timer !== undefined)
     return `wait until broker ${timer.broker} ${timer.of === "lag" ? "is too slow for the ISR" : "loses its session"}`
-  if (server === undefined) return listed(Object.entries(requests).map((one) => requestText(...one)))
+  if (server === undefined) return formatList(Object.entries(requests).map((one) => requestText(...one)))
   return server.is === "pause" && !isInPause ? `${serverText(server)} until it loses its session` : serverText(server)
 }
 
@@ -79,7 +79,7 @@ export const playedText = ({ cue, round }: Played): string => [cueText(cue), ...
 function partitionText({ leader, isr, elr, replicas, adding, removing, logs }: PartitionView): string {
   const lists = Object.entries({ ISR: isr, ELR: elr, replicas, adding, removing }).filter(([, ids]) => ids.length > 0)
   const records = leader === null ? undefined : logs[leader]
-  const holds = records === undefined ? "(no response)" : `with ${counted(records.length, "record")}`
+  const holds = records === undefined ? "(no response)" : `with ${formatCount(records.length, "record")}`
   const led = leader === null ? "no leader" : `leader ${leader} ${holds}`
   return [led, ...lists.map(([name, ids]) => `${name} ${ids}`)].join(", ")
 }
@@ -104,7 +104,7 @@ const sideText = ({ answer, ...seen }: Seen): string =>
   `${answer === undefined ? "" : `response ${answer} | `}${seenText(seen)}`
 
 export const deviationLines = ({ topic, fields, real, model }: Deviation): readonly string[] => [
-  `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${listed(fields)}:`,
+  `  ${topic === "" ? "The cluster" : `The topic ${topic}`} differs in ${formatList(fields)}:`,
   `    Kafka: ${sideText(real)}`,
   `    model: ${sideText(model)}`,
 ]
@@ -134,7 +134,7 @@ export function answerLines(staged: Staged, io: Io): readonly string[] {
   const [verdict, why] = answerText(staged)
   const mark = staged.answer === "reproduced" ? bad("✗") : strong("-")
   return [
-    ...wrapped(`${mark} ${strong(verdict)}: ${why}`, io.width, "", "  "),
+    ...wrapText(`${mark} ${strong(verdict)}: ${why}`, io.width, "", "  "),
     ...(staged.answer === "differs" ? staged.deviations.flatMap(deviationLines) : []),
   ]
 }

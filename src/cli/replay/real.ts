@@ -5,7 +5,7 @@ import { type Played, perform, type Staged } from "../../commands/lockstep/repro
 import { type Cue, isObstacle, type Plan } from "../../commands/lockstep/reproduce/plan.ts"
 import { planOrStandIn } from "../../commands/lockstep/reproduce/stand-in.ts"
 import type { Trace } from "../../formats/trace/read.ts"
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import { exitInterrupted } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
 import { answerLines, clusterText, cueText, realExitCodes, realJson, roundLines } from "./real-report.ts"
@@ -30,9 +30,9 @@ export async function replayReal(given: Trace, { release, isJson }: RealOptions,
     for (const line of lines) (isJson ? io.err : io.out)(line)
   }
   const { trace, plan } = planOrStandIn(given, release)
-  say(wrapped(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(paintFor(io).strong))
-  say([...trace.notes, ...(plan.notes ?? [])].flatMap((note) => wrapped(note, io.width, "  ")))
-  const complain = (line: string): void => say(wrapped(line, io.width))
+  say(wrapText(`${trace.file}: ${trace.data.says ?? trace.property.says}`, io.width).map(paintFor(io).strong))
+  say([...trace.notes, ...(plan.notes ?? [])].flatMap((note) => wrapText(note, io.width, "  ")))
+  const complain = (line: string): void => say(wrapText(line, io.width))
   const { staged, played } = isObstacle(plan)
     ? { staged: plan, played: [] }
     : await undisturbed((room) => unlessInterrupted(onNewCluster(plan, room, say, io), io), complain)

@@ -1,7 +1,7 @@
 import { shrinkTrace } from "../../commands/check/shrink-trace.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 
 export const shrinkOptions = {
@@ -14,13 +14,13 @@ export const shrinkOptions = {
 export function saveShrunk(trace: Trace, io: Io, seconds = 50, folder = "found"): string | undefined {
   const end = io.now() + seconds
   const before = trace.data.steps.length
-  io.status(`… shrinking ${counted(before, "step")}`)
+  io.status(`… shrinking ${formatCount(before, "step")}`)
   const { data, violation } = shrinkTrace(trace, () => io.isInterrupted() || io.now() > end)
   io.status("")
   const file = violation.length < before ? saveTrace(data, folder) : undefined
   io.err(
     file
-      ? `Shrunk from ${before} to ${counted(violation.length, "step")}, and saved as ${file}`
+      ? `Shrunk from ${before} to ${formatCount(violation.length, "step")}, and saved as ${file}`
       : "Found no shorter trace",
   )
   if (violation.shrinkingStopped && !io.isInterrupted())

@@ -1,6 +1,6 @@
 import type { ClusterStatus, EnsembleStatus, GroupStatus } from "../../serve/index.ts"
-import { list } from "../../support/nearest.ts"
-import { printable } from "../../support/printable.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 
 /** One line for each part of a cluster or an ensemble, by its subject. */
 export const statusLines = (status: ClusterStatus | EnsembleStatus): ReadonlyMap<string, string> =>
@@ -11,7 +11,10 @@ const ensembleLines = ({ servers, sessions }: EnsembleStatus): ReadonlyMap<strin
     ...Object.entries(servers).map(([id, role]) => [`server ${id}`, role] as const),
     ...Object.entries(sessions).map(([id, { server, ephemerals }]) => {
       const place = server === null ? "disconnected" : `on server ${server}`
-      return [`session ${id}`, ephemerals.length > 0 ? `${place}, owns ${list(ephemerals, 4)}` : place] as const
+      return [
+        `session ${id}`,
+        ephemerals.length > 0 ? `${place}, owns ${joinTruncated(ephemerals, 4)}` : place,
+      ] as const
     }),
   ])
 
@@ -25,7 +28,7 @@ function clusterLines({
   const groupLine = ({ state, protocol, generation, members }: GroupStatus): string =>
     [
       `${state}, ${protocol === "classic" ? "generation" : "epoch"} ${generation}`,
-      ...members.map((one) => `${one.clientId || one.memberId} has ${list(one.partitions, 8) || "nothing"}`),
+      ...members.map((one) => `${one.clientId || one.memberId} has ${joinTruncated(one.partitions, 8) || "nothing"}`),
     ].join("; ")
   return new Map([
     ...Object.entries(brokers).map(([id, status]) => [`broker ${id}`, status] as const),
@@ -51,7 +54,7 @@ export const statusText = (status: ClusterStatus | EnsembleStatus): string =>
     ...status.faults.map((command) => ["fault", command]),
     ...status.triggers.map(({ command, state, reason }) => [command, reason ? `${state}: ${reason}` : state]),
   ]
-    .map(([subject, says]) => printable(`  ${subject}: ${says}`))
+    .map(([subject, says]) => escapeControlCharacters(`  ${subject}: ${says}`))
     .join("\n")
 
 const most = 20
@@ -63,7 +66,7 @@ export function changeLines(
 ): readonly string[] {
   const lines = [...new Set([...after.keys(), ...before.keys()])]
     .filter((subject) => before.get(subject) !== after.get(subject))
-    .map((subject) => printable(`  ${subject}: ${after.get(subject) ?? "gone"}`))
+    .map((subject) => escapeControlCharacters(`  ${subject}: ${after.get(subject) ?? "gone"}`))
   return lines.length > most
     ? [...lines.slice(0, most), `  and ${lines.length - most} more; type status to see all`]
     : lines

@@ -1,9 +1,9 @@
-import { releaseNamed } from "../../formats/spec/release-names.ts"
+import { parseReleaseName } from "../../formats/spec/release-names.ts"
 import { type ServedCluster, startCluster, startEnsemble } from "../../serve/library.ts"
 import type { ClusterOptions } from "../../serve/types.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { printable } from "../../support/printable.ts"
-import { counted } from "../../support/text.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount } from "../../support/text.ts"
 import type { Context } from "../context.ts"
 import { type Exit, exitUnwritable } from "../exit.ts"
 import { commonOptions, memorySize, parse, wholeNumber } from "../input/arguments.ts"
@@ -47,7 +47,7 @@ export function serve(args: readonly string[], { io, help }: Pick<Context, "io" 
     controllers: wholeNumber("controllers", values.controllers, 1, 5),
     http: wholeNumber("http", values.http, 0, 65535),
     memory: memorySize("memory", values.memory),
-    log: (line) => io.err(printable(line)),
+    log: (line) => io.err(escapeControlCharacters(line)),
   }
   if (servers) return serveZooKeeper(servers, options, values.json === true, io)
   checkOutputFiles(values)
@@ -82,8 +82,8 @@ function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boo
   io.out(isJson ? JSON.stringify({ url, brokers, bootstrapServers, httpUrl, ca, listeners }) : `kafka://${brokers[0]}`)
   if (httpUrl !== undefined && !isJson) io.out(httpUrl)
   noteRelease(kafka, io)
-  const release = kafka === undefined ? "the newest Kafka" : `Kafka ${releaseNamed(kafka)?.version}`
-  io.err(`${counted(brokers.length, "broker")} with the rules of ${release}: bootstrap.servers=${bootstrapServers}`)
+  const release = kafka === undefined ? "the newest Kafka" : `Kafka ${parseReleaseName(kafka)?.version}`
+  io.err(`${formatCount(brokers.length, "broker")} with the rules of ${release}: bootstrap.servers=${bootstrapServers}`)
   for (const line of listenerLines(cluster)) io.err(line)
   const lacks = cluster.protocol.startsWith("SASL") ? "ACLs" : "authentication"
   io.err(`This cluster is for tests: it keeps everything in memory, and has no ${lacks}. Type crash 1, help or quit.`)
@@ -95,7 +95,7 @@ async function serveZooKeeper(count: number, options: ClusterOptions, isJson: bo
   const { url, servers, connectString, httpUrl } = ensemble
   io.out(isJson ? JSON.stringify({ url, servers, connectString, httpUrl }) : url)
   if (httpUrl !== undefined && !isJson) io.out(httpUrl)
-  io.err(`${counted(count, "ZooKeeper server")}, with the connect string ${connectString}`)
+  io.err(`${formatCount(count, "ZooKeeper server")}, with the connect string ${connectString}`)
   io.err("This ensemble is for tests: it keeps everything in memory, and enforces no ACLs. Type crash 1, help or quit.")
   return runConsole(ensemble, ensembleConsoleHelp, io).finally(ensemble.stop)
 }

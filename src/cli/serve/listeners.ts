@@ -1,7 +1,7 @@
 import type { ClusterOptions, ListenerOptions, ServedCluster } from "../../serve/index.ts"
 import { securityProtocols } from "../../serve/options.ts"
 import { refuse } from "../../serve/usage.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { readText } from "../../support/file.ts"
 import { splitAddress } from "../../wire/url.ts"
 import { oneOf, type parse } from "../input/arguments.ts"
@@ -62,7 +62,7 @@ function tlsIn({ tls, "tls-cert": cert, "tls-key": key }: Values): ClusterOption
 }
 
 function usersIn(texts: readonly string[]): ClusterOptions["users"] {
-  const byName = groupedBy(texts.map(userIn), ([name]) => name)
+  const byName = groupBy(texts.map(userIn), ([name]) => name)
   return Object.fromEntries([...byName].map(([name, same]) => [name, same.map(([, password]) => password)]))
 }
 

@@ -1,6 +1,6 @@
 import { settingsIn } from "../../serve/pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
 import { type parse, wholeNumber } from "../input/arguments.ts"
@@ -52,7 +52,7 @@ export function clusterOptionsIn({
   "set-file": files = [],
 }: ReturnType<typeof parse<typeof clusterFlags>>["values"]): ClusterOptions {
   const topics = topic.flatMap((text) => text.split(betweenTopics)).map(topicIn)
-  for (const [name, same] of groupedBy(topics, ([one]) => one))
+  for (const [name, same] of groupBy(topics, ([one]) => one))
     if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
   return {
     port: wholeNumber("port", port, 0, 65535),

@@ -1,7 +1,7 @@
 import type { Advice, Difference } from "../../commands/survive/advice.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { counted, listed, wrapped } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { formatCount, formatList, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { isUnavoidable } from "./table.ts"
 import { some } from "./text.ts"
@@ -27,7 +27,7 @@ export function adviceText(advice: Advice, { system, events, otherTopics }: Surv
     topics.length === 0 || !otherTopics.some(({ names }) => names.some((name) => !name.startsWith("__")))
       ? ""
       : ` (checked for ${some(topics)})`
-  const kept = `no acknowledged record is lost in any sequence of up to ${counted(events, "event")}, unless a disk is lost`
+  const kept = `no acknowledged record is lost in any sequence of up to ${formatCount(events, "event")}, unless a disk is lost`
   const brings = [...(keepsRecords ? [kept] : []), ...byFailure(system, gains, "keep working", "are kept")]
   const stops = byFailure(system, costs, "stop", "are lost")
   return [
@@ -40,8 +40,8 @@ export function adviceText(advice: Advice, { system, events, otherTopics }: Surv
 export function adviceLines(advice: Advice, survival: Survival, io: Io): readonly string[] {
   const [change, ...sentences] = adviceText(advice, survival)
   return [
-    ...wrapped(`${paintFor(io).strong("Smallest change that survives more:")} ${change}`, io.width, "", "  "),
-    ...sentences.flatMap((sentence) => wrapped(sentence, io.width, "  ", "    ")),
+    ...wrapText(`${paintFor(io).strong("Smallest change that survives more:")} ${change}`, io.width, "", "  "),
+    ...sentences.flatMap((sentence) => wrapText(sentence, io.width, "  ", "    ")),
   ]
 }
 
@@ -54,23 +54,23 @@ function byFailure(
 ): readonly string[] {
   const names = namesBySystem[system]
   const texts = [
-    ...groupedBy(
+    ...groupBy(
       differences.filter(({ fails }) => !isUnavoidable(fails)),
       ({ fails }) => fails,
     ),
   ].map(([fails, same]) => {
     const clients = same.flatMap(({ what }) => (what === "keepsRecords" ? [] : names[what]))
     const parts = [
-      ...(clients.length === 0 ? [] : [`${listed(clients)} ${ofClients}`]),
+      ...(clients.length === 0 ? [] : [`${formatList(clients)} ${ofClients}`]),
       ...(clients.length === same.length ? [] : [`${names.keepsRecords} ${ofRecords}`]),
     ]
     return { fails, says: parts.join(", and ") }
   })
   const atOnce = texts.filter(({ fails }) => fails === "nothing").map(({ says }) => `with no failure, ${says}`)
-  const later = groupedBy(
+  const later = groupBy(
     texts.filter(({ fails }) => fails !== "nothing"),
     ({ says }) => says,
   )
   const quoted = (same: typeof texts): readonly string[] => same.map(({ fails }) => `"${fails}"`)
-  return [...atOnce, ...[...later].map(([says, same]) => `after ${listed(quoted([...same]), "or")}, ${says}`)]
+  return [...atOnce, ...[...later].map(([says, same]) => `after ${formatList(quoted([...same]), "or")}, ${says}`)]
 }

@@ -1,8 +1,8 @@
 import type { Harm, Risk, TopicAtRisk } from "../../commands/survive/at-risk.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { beside, widest } from "../../support/columns.ts"
-import { list } from "../../support/nearest.ts"
-import { counted, cut, grouped } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { formatLabelled, widest } from "../../support/columns.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { formatCount, formatNumber, truncateLine } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 
 const harms: Readonly<Record<Harm, string>> = {
@@ -13,7 +13,7 @@ const harms: Readonly<Record<Harm, string>> = {
 
 /** What can happen to a topic, a sentence for each kind of failure and harm. With a limit, only the worst are left. */
 export function riskText({ partitions: count, risks }: TopicAtRisk, limit: number): string {
-  const sentences = [...groupedBy(risks, ({ cause, harm }) => `${cause} ${harm}`).values()].map((same) => {
+  const sentences = [...groupBy(risks, ({ cause, harm }) => `${cause} ${harm}`).values()].map((same) => {
     const [first] = same
     const { cause, harm } = first
     const withPartitions = (text: string, { partitions }: Risk): string =>
@@ -21,13 +21,13 @@ export function riskText({ partitions: count, risks }: TopicAtRisk, limit: numbe
     if (cause === "nothing") return withPartitions(`${harms[harm]} now`, first)
     if (same.length === 1) return withPartitions(`${harms[harm]} if ${first.fails} fails`, first)
     const each = same.map((risk) => withPartitions(risk.fails, risk))
-    return `${harms[harm]} if one of these fails: ${list(each, limit)}`
+    return `${harms[harm]} if one of these fails: ${joinTruncated(each, limit)}`
   })
   return sentences.slice(0, Math.max(limit - 1, 1)).join("; ")
 }
 
 function partitionsText(partitions: readonly number[], count: number, limit: number): string {
-  if (partitions.length > limit) return `${grouped(partitions.length)} of ${counted(count, "partition")}`
+  if (partitions.length > limit) return `${formatNumber(partitions.length)} of ${formatCount(count, "partition")}`
   return `${partitions.length === 1 ? "partition" : "partitions"} ${partitions.join(", ")}`
 }
 
@@ -41,11 +41,11 @@ export function atRiskLines(topics: readonly TopicAtRisk[], showsAll: boolean, i
   const more = topics.length - shown.length
   return [
     "",
-    paintFor(io).strong(`${counted(topics.length, "topic")} at risk, worst first:`),
+    paintFor(io).strong(`${formatCount(topics.length, "topic")} at risk, worst first:`),
     ...shown.flatMap((one) => {
       const text = riskText(one, showsAll ? Number.POSITIVE_INFINITY : 3)
-      return beside(`  ${cut(one.topic, 249)}`, column, text, io.width)
+      return formatLabelled(`  ${truncateLine(one.topic, 249)}`, column, text, io.width)
     }),
-    ...(more === 0 ? [] : [`  and ${grouped(more)} more; --all lists them`]),
+    ...(more === 0 ? [] : [`  and ${formatNumber(more)} more; --all lists them`]),
   ]
 }

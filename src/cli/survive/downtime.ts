@@ -1,5 +1,5 @@
 import type { Survival } from "../../commands/survive/survival.ts"
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import { some } from "./text.ts"
 
 const units = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1000 })
@@ -7,7 +7,7 @@ const units = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000,
 /** In the largest unit that is exact, or that loses little by rounding down. */
 function timeText(ms: number): string {
   const [unit, size] = units.find(([, one]) => ms >= one && (ms % one === 0 || ms > 10 * one)) ?? ["millisecond", 1]
-  return counted(Math.floor(ms / size), unit)
+  return formatCount(Math.floor(ms / size), unit)
 }
 
 /** How long a broker may stay down, and what to do after that. A short report leaves out the limit that every cluster has. */

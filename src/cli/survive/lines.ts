@@ -5,8 +5,8 @@ import type { Loss } from "../../commands/survive/losses.ts"
 import type { Row } from "../../commands/survive/rows.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import { verdictOn } from "../../commands/survive/verdict.ts"
-import { commandLine } from "../../support/command-line.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { adviceLines } from "./advice.ts"
 import { atRiskLines } from "./at-risk.ts"
@@ -19,14 +19,14 @@ import { describe, explanations, otherTables, otherTitle } from "./text.ts"
 
 /** The first line breaks between its parts only. */
 const titleLines = (title: string, width: number): readonly string[] =>
-  wrapped(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
+  wrapText(title.replaceAll(/(?<!·) /g, "\0"), width, "", "  ").map((line) => line.replaceAll("\0", " "))
 
 const staging = "--trace-dir DIR saves each timeline as a trace, to reproduce on real servers with replay --real."
 
 const tablesShown = 3
 
 const paragraph = (lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : ["", ...lines])
-const sentence = (text: string, io: Io): readonly string[] => wrapped(text, io.width, "", "  ")
+const sentence = (text: string, io: Io): readonly string[] => wrapText(text, io.width, "", "  ")
 
 /** What a cluster survives. The verdicts and the advice come first. Without a requirement, the verdict is on any one server. */
 export function surviveLines(answer: Answer, showsAll: boolean, io: Io): readonly string[] {
@@ -71,7 +71,7 @@ function tableLines(answer: Answer, showsAll: boolean, io: Io): readonly string[
     ...(isShort
       ? paragraph(
           sentence(
-            `The verdict also covers ${counted(others.length, "other topic configuration")}; --all prints their tables.`,
+            `The verdict also covers ${formatCount(others.length, "other topic configuration")}; --all prints their tables.`,
             io,
           ),
         )
@@ -116,7 +116,7 @@ function fullSearch(program: string, cluster: Cluster): string {
     const own = Object.entries({ groups, weights, profile: profiles?.zookeeper }).flatMap(([name, value]) =>
       value === undefined ? [] : ["--set", `zookeeper.${name}=${JSON.stringify(value)}`],
     )
-    return commandLine(program, "check", "ensemble", "--set", `servers=${servers}`, ...own)
+    return formatCommandLine(program, "check", "ensemble", "--set", `servers=${servers}`, ...own)
   }
   const topic = `{partitions: 1, replicationFactor: ${Math.min(replicationFactor, brokers, modelledMost)}, minInsyncReplicas: ${Math.min(minInsyncReplicas, modelledMost)}}`
   const settings = [
@@ -129,7 +129,7 @@ function fullSearch(program: string, cluster: Cluster): string {
   ]
   const scenario = metadata.kind === "zookeeper" ? "smallest" : "usual-faults-kraft"
   const engine = metadata.kind === "zookeeper" ? [] : ["--engine", "exhaustive"]
-  return commandLine(
+  return formatCommandLine(
     program,
     "check",
     scenario,

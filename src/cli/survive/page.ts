@@ -2,9 +2,9 @@ import { placeText } from "../../commands/survive/files/setting.ts"
 import type { Row } from "../../commands/survive/rows.ts"
 import type { Chapter } from "../../commands/survive/runs/chapter.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
-import { lanesOf } from "../../formats/picture/lanes.ts"
+import { findLanes } from "../../formats/picture/lanes.ts"
 import type { DrawnStory, FailureTable, Finding, SurvivePage } from "../../page/page-data.ts"
-import { list } from "../../support/nearest.ts"
+import { joinTruncated } from "../../support/nearest.ts"
 import { adviceText } from "./advice.ts"
 import { riskText } from "./at-risk.ts"
 import { downtimeTexts } from "./downtime.ts"
@@ -34,7 +34,7 @@ export function survivePage(answer: Answer): SurvivePage {
       const ending = cells.map((cell, at) => `${heads[at + 1]}: ${cell}`).join(" · ")
       const isBad = cells.some(isAlarming)
       stories.push({
-        says: `What fails: ${title}${names.length === 0 ? "" : `, for ${list(names, 3)}`}`,
+        says: `What fails: ${title}${names.length === 0 ? "" : `, for ${joinTruncated(names, 3)}`}`,
         ending,
         isBad,
         picture: pictureOf(row.story),
@@ -51,8 +51,8 @@ export function survivePage(answer: Answer): SurvivePage {
   const unmet = requirements.filter(({ isMet }) => !isMet).map(({ requires }) => requires)
   return {
     kind: "survive",
-    title: `What a cluster survives${files.length === 0 ? "" : ` · ${list(files, 3)}`} · Quorate`,
-    source: list(files, 3),
+    title: `What a cluster survives${files.length === 0 ? "" : ` · ${joinTruncated(files, 3)}`} · Quorate`,
+    source: joinTruncated(files, 3),
     verdict:
       unmet.length > 0
         ? `✗ This ${subject} ${requirements.some(({ broken }) => broken !== null) ? "does" : "may"} not survive ${unmet.join(", or ")}`
@@ -68,7 +68,7 @@ export function survivePage(answer: Answer): SurvivePage {
     })),
     notes: [
       ...(taken.length > listedMost ? [`${taken.length - listedMost} more settings were read; --json lists them`] : []),
-      ...(ignored.length === 0 ? [] : [`Ignored settings: ${list(ignored, 8)}`]),
+      ...(ignored.length === 0 ? [] : [`Ignored settings: ${joinTruncated(ignored, 8)}`]),
       ...unusedTexts(reading, 24).map((text) => `Not used: ${text}`),
     ],
     remarks: [
@@ -128,5 +128,5 @@ function pictureOf(story: readonly Chapter[]): DrawnStory["picture"] {
   })
   const steps = scenes.map(({ before: _, ...step }) => step)
   const start = scenes[0]?.before ?? {}
-  return { ...lanesOf([start, ...steps.map(({ summary }) => summary)], steps), start, steps }
+  return { ...findLanes([start, ...steps.map(({ summary }) => summary)], steps), start, steps }
 }

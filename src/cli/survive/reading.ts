@@ -1,15 +1,15 @@
 import type { Taken } from "../../commands/survive/interpret/findings.ts"
 import type { Reading } from "../../commands/survive/interpret/understand.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { beside } from "../../support/columns.ts"
-import { counted } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { formatLabelled } from "../../support/columns.ts"
+import { formatCount } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { some } from "./text.ts"
 
 const all = Number.POSITIVE_INFINITY
 
 const labelled = (name: string, text: string, io: Io): readonly string[] =>
-  text === "" ? [] : beside(name, 10, text, io.width).map(paintFor(io).faint)
+  text === "" ? [] : formatLabelled(name, 10, text, io.width).map(paintFor(io).faint)
 
 /** What the input does not say. The result rests on it, so it is never shortened. */
 export const assumedLines = ({ assumed }: Reading, io: Io): readonly string[] =>
@@ -21,13 +21,13 @@ const notesShown = 5
 export function noteLines({ notes }: Reading, showsAll: boolean, io: Io): readonly string[] {
   const shown = showsAll ? notes : notes.slice(0, notesShown)
   const more = notes.length - shown.length
-  const rest = more === 0 ? [] : [`${counted(more, "more note")}; --all prints them`]
+  const rest = more === 0 ? [] : [`${formatCount(more, "more note")}; --all prints them`]
   return [...shown, ...rest].flatMap((note) => labelled("Note", note, io))
 }
 
 /** The parts of the input that were not used, a list for each kind. */
 export const unusedTexts = ({ unused }: Reading, limit: number): readonly string[] =>
-  [...groupedBy(unused, ({ kind }) => kind)].map(
+  [...groupBy(unused, ({ kind }) => kind)].map(
     ([kind, parts]) => `${kind}: ${some([...new Set(parts.map(({ name }) => name))], limit)}`,
   )
 
@@ -36,7 +36,7 @@ const filesShown = 4
 /** Which settings were taken from which file and line, which no model has, and what else was not used. */
 export function readingLines(reading: Reading, showsAll: boolean, io: Io): readonly string[] {
   const lines = (isWhole: boolean): readonly string[] => {
-    const files = [...groupedBy(reading.taken, ({ file }) => file)]
+    const files = [...groupBy(reading.taken, ({ file }) => file)]
     const shown = isWhole ? files : files.slice(0, filesShown)
     const limit = isWhole ? all : 8
     return [
@@ -59,5 +59,5 @@ function takenText(taken: readonly Taken[], isWhole: boolean): string {
     .filter(({ topic }) => !isCounted || topic === undefined)
     .sort((a, b) => a.line - b.line)
     .map(({ setting, value, line }) => `${setting}=${value}${line === 0 ? "" : ` (line ${line})`}`)
-  return [...texts, ...(isCounted ? [`the settings of ${counted(topics, "topic")}`] : [])].join(", ")
+  return [...texts, ...(isCounted ? [`the settings of ${formatCount(topics, "topic")}`] : [])].join(", ")
 }

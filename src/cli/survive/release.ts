@@ -1,6 +1,6 @@
 import type { ReleaseDefects } from "../../commands/survive/defects.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
-import { list } from "../../support/nearest.ts"
+import { joinTruncated } from "../../support/nearest.ts"
 import { rulesText } from "../print/backing.ts"
 
 /** What backs the rules of the cluster's release, and which of its bugs can lose records. */
@@ -15,7 +15,7 @@ export function releaseTexts(
   const { release } = releaseDefects
   return [
     rules,
-    `Known bugs in Kafka ${release} can lose acknowledged records with these settings: ${list(namesOf(releaseDefects), 8)}. See ${program} bugs --kafka ${release} --mode ${metadata.kind}`,
+    `Known bugs in Kafka ${release} can lose acknowledged records with these settings: ${joinTruncated(namesOf(releaseDefects), 8)}. See ${program} bugs --kafka ${release} --mode ${metadata.kind}`,
   ]
 }
 

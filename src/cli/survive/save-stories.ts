@@ -2,8 +2,8 @@ import type { Chapter } from "../../commands/survive/runs/chapter.ts"
 import { type Ending, storyTrace } from "../../commands/survive/story-trace.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
 import { saveTrace } from "../../formats/trace/write.ts"
-import { commandLine } from "../../support/command-line.ts"
-import { wrapped } from "../../support/text.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import { lossText } from "./stories.ts"
 
@@ -33,7 +33,7 @@ function storiesOf(answer: Answer): readonly Told[] {
 
 /** Writes each timeline as a trace into a folder. Returns lines with the commands that reproduce them. */
 export function saveStories(answers: readonly Answer[], folder: string, { program, width }: Io): readonly string[] {
-  const staging = (path: string): string => commandLine(program, "replay", path, "--real")
+  const staging = (path: string): string => formatCommandLine(program, "replay", path, "--real")
   const lines = answers.flatMap(storiesOf).flatMap(({ title, story, ending }) => {
     if (story === null) return []
     const trace = storyTrace(story, ending)
@@ -41,7 +41,7 @@ export function saveStories(answers: readonly Answer[], folder: string, { progra
       trace === undefined
         ? "No trace was saved, because these steps alone violate no property of the model."
         : staging(saveTrace(trace, folder, staging))
-    return [...wrapped(`${title}:`, width, "  "), `    ${command}`]
+    return [...wrapText(`${title}:`, width, "  "), `    ${command}`]
   })
   return [
     "",

@@ -6,8 +6,8 @@ import type { Breach, Broken, Judged } from "../../commands/survive/requirement.
 import type { Chapter } from "../../commands/survive/runs/chapter.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
-import { columns, widest } from "../../support/columns.ts"
-import { counted, grouped, listed, wrapped } from "../../support/text.ts"
+import { alignColumns, widest } from "../../support/columns.ts"
+import { formatCount, formatList, formatNumber, wrapText } from "../../support/text.ts"
 import { type Io, paintFor } from "../io.ts"
 import { some } from "./text.ts"
 
@@ -36,7 +36,7 @@ export const lossEnding = "the record is lost"
 
 /** Each ✓ says which topics it covers. */
 const coverage = (topics: readonly string[]): string =>
-  topics.length > 3 ? `all ${grouped(topics.length)} topics` : listed(topics)
+  topics.length > 3 ? `all ${formatNumber(topics.length)} topics` : formatList(topics)
 
 /** A search that found no topic to begin with says nothing. */
 export const wasSearched = ({ covers }: Loss): boolean => covers.length > 0
@@ -63,7 +63,7 @@ export function doubtAbout(loss: Loss, { survival: { events }, doubts, layout }:
 export function lossText(loss: Loss, answer: Answer): string {
   const { kind, story, topics, covers } = loss
   if (story !== null) return `${kinds[kind].can} (${some(topics)})`
-  const orders = hasOrders(loss) ? `, in any sequence of up to ${counted(answer.survival.events, "event")}` : ""
+  const orders = hasOrders(loss) ? `, in any sequence of up to ${formatCount(answer.survival.events, "event")}` : ""
   const doubt = doubtAbout(loss, answer)
   return `${kinds[kind].cannot}${orders} (${coverage(covers)})${doubt === undefined ? "" : `. But ${doubt}`}`
 }
@@ -72,11 +72,11 @@ export function lossText(loss: Loss, answer: Answer): string {
 export function lossLines(loss: Loss, answer: Answer, showsStory: boolean, io: Io): readonly string[] {
   const { good, bad } = paintFor(io)
   const line = (mark: string, end = ""): readonly string[] =>
-    wrapped(`${mark} ${lossText(loss, answer)}${end}`, io.width, "", "  ")
+    wrapText(`${mark} ${lossText(loss, answer)}${end}`, io.width, "", "  ")
   if (loss.story === null) return line(doubtAbout(loss, answer) === undefined ? good("✓") : "?")
   return showsStory
     ? [...line(bad("✗"), ":"), ...storyLines(loss.story, lossEnding, answer.survival, io)]
-    : line(bad("✗"), `, in ${counted(loss.story.length, "event")}`)
+    : line(bad("✗"), `, in ${formatCount(loss.story.length, "event")}`)
 }
 
 const breaches: Readonly<Record<Breach, string>> = {
@@ -100,9 +100,11 @@ function brokenText(
   { system }: Survival,
   limit: number,
 ): string {
-  const old = isBrokenAlready || brokenAlready === 0 ? "" : `, ${grouped(brokenAlready)} of them already`
+  const old = isBrokenAlready || brokenAlready === 0 ? "" : `, ${formatNumber(brokenAlready)} of them already`
   const where =
-    partitions.length === 0 ? "" : ` (${counted(partitions.length, "partition")}${old}: ${some(partitions, 2 * limit)})`
+    partitions.length === 0
+      ? ""
+      : ` (${formatCount(partitions.length, "partition")}${old}: ${some(partitions, 2 * limit)})`
   const isOfClients = what === "groups" || what === "transactions"
   const of = topics.every((name) => name === defaultTopics)
     ? ""
@@ -144,7 +146,7 @@ export function requirementText(judged: Judged, { reading, survival, layout }: A
 export function requirementLines(judged: Judged, answer: Answer, showsAll: boolean, io: Io): readonly string[] {
   const { good, bad } = paintFor(io)
   const text = requirementText(judged, answer, showsAll ? Number.POSITIVE_INFINITY : 3)
-  return wrapped(`${judged.isMet ? good("✓") : bad(judged.broken === null ? "?" : "✗")} ${text}`, io.width, "", "  ")
+  return wrapText(`${judged.isMet ? good("✓") : bad(judged.broken === null ? "?" : "✗")} ${text}`, io.width, "", "  ")
 }
 
 /** One way in which a requirement is violated. */
@@ -175,11 +177,11 @@ function storyLines(
   const most = Math.max(timelineWidths.eventMin, width - timelineWidths.number - timelineWidths.state)
   const column = Math.min(most, widest(story.map(({ event }) => event)))
   const rows = story.flatMap(({ event }, index) =>
-    wrapped(event, column).map((line, at, { length }) => [
+    wrapText(event, column).map((line, at, { length }) => [
       at === 0 ? `  ${index + 1}` : "",
       line,
       at === length - 1 ? (places[index] ?? "") : "",
     ]),
   )
-  return columns(rows, { widths: [3, column] })
+  return alignColumns(rows, { widths: [3, column] })
 }

@@ -1,6 +1,6 @@
 import type { Row } from "../../commands/survive/rows.ts"
 import type { Survival } from "../../commands/survive/survival.ts"
-import { columns, widest } from "../../support/columns.ts"
+import { alignColumns, widest } from "../../support/columns.ts"
 import { type Io, paintFor } from "../io.ts"
 
 const heads = [
@@ -69,7 +69,7 @@ export function failureTable(
   const alarming = (cell: string): string => (isAlarming(cell) ? bad(cell) : cell)
   const cells = rows.map((row) => cellsOf(row, replicationFactor).map(alarming))
   const table = (top: readonly (readonly string[])[]): readonly string[] =>
-    columns([...top.map((row) => row.map(strong)), ...cells])
+    alignColumns([...top.map((row) => row.map(strong)), ...cells])
   const wide = table([heads])
   return widest(wide) <= io.width || !io.isTerminal ? wide : table(narrowHeads)
 }

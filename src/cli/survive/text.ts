@@ -10,15 +10,15 @@ import {
 } from "../../commands/survive/layout.ts"
 import type { OtherTopics } from "../../commands/survive/survival.ts"
 import type { Answer } from "../../commands/survive/survive.ts"
-import { list } from "../../support/nearest.ts"
-import { counted, cut, grouped } from "../../support/text.ts"
+import { joinTruncated } from "../../support/nearest.ts"
+import { formatCount, formatNumber, truncateLine } from "../../support/text.ts"
 
 /** A few names out of many. No topic has a longer name than 249 characters. */
 export const some = (names: readonly string[], limit = 3): string =>
-  list(
-    names.map((name) => cut(name, 249)),
+  joinTruncated(
+    names.map((name) => truncateLine(name, 249)),
     limit,
-  ).replace(/\d+(?= more$)/, (more) => grouped(Number(more)))
+  ).replace(/\d+(?= more$)/, (more) => formatNumber(Number(more)))
 
 /** A cluster in a line. */
 export function describe({ title, layout, survival: { cluster, topics } }: Answer): string {
@@ -28,12 +28,12 @@ export function describe({ title, layout, survival: { cluster, topics } }: Answe
   const observers = layout.servers.filter(({ kind, seat }) => kind === "zookeeper" && seat === undefined).length
   const quorum = quorumText(cluster, layout)
   const [first, ...others] = isEnsemble(layout)
-    ? [quorum, ...(observers === 0 ? [] : [counted(observers, "observer")])]
-    : [counted(brokers, "broker"), quorum, copies(cluster), `unclean election ${uncleanElection ? "on" : "off"}`]
+    ? [quorum, ...(observers === 0 ? [] : [formatCount(observers, "observer")])]
+    : [formatCount(brokers, "broker"), quorum, copies(cluster), `unclean election ${uncleanElection ? "on" : "off"}`]
   return [
     title === "" ? first : `${title}: ${first}`,
     ...others,
-    ...(racks === 0 ? [] : [counted(racks, "rack")]),
+    ...(racks === 0 ? [] : [formatCount(racks, "rack")]),
     ...(layout.servers.some(({ isEphemeral }) => isEphemeral) ? ["ephemeral storage"] : []),
     ...(versions.length === 0 ? [] : [`modelled as ${versions.join(" and ")}`]),
     ...(topics.length === 0 ? [] : [`topics ${some(topics)}`]),
@@ -42,11 +42,11 @@ export function describe({ title, layout, survival: { cluster, topics } }: Answe
 
 function quorumText({ metadata }: Cluster, layout: Layout): string {
   if (metadata.kind === "zookeeper") {
-    const groups = metadata.groups === undefined ? "" : ` in ${counted(metadata.groups.length, "group")}`
-    return counted(metadata.servers, "ZooKeeper server") + groups
+    const groups = metadata.groups === undefined ? "" : ` in ${formatCount(metadata.groups.length, "group")}`
+    return formatCount(metadata.servers, "ZooKeeper server") + groups
   }
   const combined = brokersOf(layout).filter(({ seat }) => seat !== undefined).length
-  const controllers = counted(metadata.controllers, "controller")
+  const controllers = formatCount(metadata.controllers, "controller")
   if (combined === 0) return controllers
   if (combined === metadata.controllers) return `${controllers} on brokers`
   return `${controllers}, ${combined} of them on brokers`
@@ -69,7 +69,7 @@ export const otherTables = ({ layout, survival }: Answer): readonly OtherTopics[
 /** The facts that explain a table: what is down now, what cannot be created, and the settings of the internal topics. */
 export function explanations({ layout, survival: { cluster } }: Answer): readonly string[] {
   const { servers, topics, offsets, transactions } = layout
-  const has = `but the cluster has ${counted(brokersOf(layout).length, "broker")}`
+  const has = `but the cluster has ${formatCount(brokersOf(layout).length, "broker")}`
   const internal = (what: string, topic: Topic | null): readonly string[] => {
     if (topic === null) return []
     if (!canExist(layout, topic))
@@ -97,8 +97,10 @@ function presentState(servers: Layout["servers"], topics: readonly Topic[]): rea
   const leaderless = partitions.filter(({ leader }) => leader === null).length
   const facts = [
     ...(down.length === 0 ? [] : [`${some(down)} ${down.length === 1 ? "is" : "are"} down`]),
-    ...(behind === 0 ? [] : [`${grouped(behind)} of ${counted(partitions.length, "partition")} under-replicated`]),
-    ...(leaderless === 0 ? [] : [`${grouped(leaderless)} without a leader`]),
+    ...(behind === 0
+      ? []
+      : [`${formatNumber(behind)} of ${formatCount(partitions.length, "partition")} under-replicated`]),
+    ...(leaderless === 0 ? [] : [`${formatNumber(leaderless)} without a leader`]),
   ]
   return facts.length === 0 ? [] : [`The table starts from the current state: ${facts.join("; ")}.`]
 }

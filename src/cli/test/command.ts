@@ -1,5 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
-import { printable } from "../../support/printable.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import type { Context } from "../context.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
@@ -17,7 +17,7 @@ export function test(args: readonly string[], { io, help }: Pick<Context, "io" |
     )
   return start(positionals[0], values, io).catch((error: unknown) => {
     // A refusal may quote a file or a server.
-    if (error instanceof Error) error.message = error.message.split("\n").map(printable).join("\n")
+    if (error instanceof Error) error.message = error.message.split("\n").map(escapeControlCharacters).join("\n")
     throw error
   })
 }

@@ -1,6 +1,6 @@
 import type { TestReport } from "../../commands/test/report.ts"
-import { commandLine } from "../../support/command-line.ts"
-import { wrapped } from "../../support/text.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
 import type { Values } from "./arguments.ts"
 
@@ -14,8 +14,8 @@ const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "par
 export function nextSteps(report: TestReport, values: Values, saved: string | undefined, io: Io): readonly string[] {
   const fresh = report.divergences.filter(({ isKnown }) => !isKnown)
   const step = (says: string, kept: Names, ...more: readonly string[]): readonly string[] => [
-    ...wrapped(says, io.width),
-    `  ${commandLine(io.program, "test", report.url, ...wordsOf(values, kept), ...more)}`,
+    ...wrapText(says, io.width),
+    `  ${formatCommandLine(io.program, "test", report.url, ...wordsOf(values, kept), ...more)}`,
   ]
   if (fresh.length === 0) return []
   const file = saved ?? values.replay

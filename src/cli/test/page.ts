@@ -13,7 +13,7 @@ import {
 } from "../../commands/test/messages/sentences.ts"
 import { featureHeads, featureRows, ruleMark } from "../../commands/test/messages/table.ts"
 import type { TestPage } from "../../page/test-page-data.ts"
-import { grouped } from "../../support/text.ts"
+import { formatNumber } from "../../support/text.ts"
 
 /** The page of a test of a live server. */
 export function testPage(tested: Tested): TestPage {
@@ -35,7 +35,7 @@ export function testPage(tested: Tested): TestPage {
         ...rule,
         mark: ruleMark(rule),
         kind: kindText(rule, system),
-        count: `${grouped(rule.checks)}${rule.failures === 0 ? "" : `, ${grouped(rule.failures)} wrong`}`,
+        count: `${formatNumber(rule.checks)}${rule.failures === 0 ? "" : `, ${formatNumber(rule.failures)} wrong`}`,
       })),
     })),
     divergences: inOrder(report).map((one) => {

@@ -1,6 +1,6 @@
 import { type ListedRule, liveSystems, rulesOf } from "../../commands/test/catalog.ts"
 import { kindText, titles } from "../../commands/test/messages/sentences.ts"
-import { counted, wrapped } from "../../support/text.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { type Io, paintFor } from "../io.ts"
 import { featuresIn, type Values } from "./arguments.ts"
@@ -22,11 +22,11 @@ function heading({ system, feature }: ListedRule, before: ListedRule | undefined
 
 const ruleLines = (rule: ListedRule, io: Io): readonly string[] => [
   `  ${rule.name} (${kindText(rule, rule.system)})`,
-  ...wrapped(`${rule.says}.`, io.width, "      "),
-  ...wrapped(`Source: ${rule.source}`, io.width, "      ", "        ").map(paintFor(io).faint),
+  ...wrapText(`${rule.says}.`, io.width, "      "),
+  ...wrapText(`Source: ${rule.source}`, io.width, "      ", "        ").map(paintFor(io).faint),
 ]
 
 function summary(rules: readonly ListedRule[]): string {
   const guarantees = rules.filter(({ kind }) => kind === "guarantee").length
-  return `${counted(rules.length, "rule")}, with ${counted(guarantees, "guarantee")}. Only a violated guarantee fails a test.`
+  return `${formatCount(rules.length, "rule")}, with ${formatCount(guarantees, "guarantee")}. Only a violated guarantee fails a test.`
 }

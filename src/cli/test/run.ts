@@ -3,8 +3,8 @@ import { reportLines } from "../../commands/test/messages/report-lines.ts"
 import type { Tested } from "../../commands/test/messages/sentences.ts"
 import type { Progress } from "../../commands/test/options.ts"
 import { testServer } from "../../commands/test/test-server.ts"
-import { printable } from "../../support/printable.ts"
-import { counted } from "../../support/text.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount } from "../../support/text.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
 import { type Io, paintFor } from "../io.ts"
@@ -36,7 +36,7 @@ export function deliver(tested: Tested, values: Values, io: Io): number {
   const look = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
   const lines =
     values.json === true
-      ? JSON.stringify(report, null, 2).split("\n").map(printable)
+      ? JSON.stringify(report, null, 2).split("\n").map(escapeControlCharacters)
       : [...reportLines(tested, look), ...nextSteps(report, values, isSaved ? save : undefined, io)]
   io.out(lines.join("\n"))
   if (html !== undefined) writePages(html, [testPage(tested)], io)
@@ -49,6 +49,6 @@ export function deliver(tested: Tested, values: Values, io: Io): number {
 const phases = { runs: "", together: "; now testing concurrent clients", cleanup: "; cleaning up" } as const
 
 function progressText({ phase, runs, requests, divergences, seconds }: Progress): string {
-  const counts = [counted(runs, "run"), counted(requests, "request"), counted(divergences, "divergence")]
+  const counts = [formatCount(runs, "run"), formatCount(requests, "request"), formatCount(divergences, "divergence")]
   return `… ${Math.round(seconds)} s: ${counts.join(", ")}${phases[phase]}`
 }

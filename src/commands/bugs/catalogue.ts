@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { type Corpus, findEntry } from "../../formats/spec/bugs.ts"
-import { type Defect, defectOf, mentionedBy } from "../../formats/spec/defects.ts"
+import { type BugCorpus, findEntry } from "../../formats/spec/bugs.ts"
+import { type CatalogueBug, listMentionedBugs, toCatalogueBug } from "../../formats/spec/defects.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 
 /** All entries, and then what only the rules mention. */
-export function catalogueOf({ bugs, outOfScope }: Corpus, root: string): readonly Defect[] {
+export function buildBugCatalogue({ bugs, outOfScope }: BugCorpus, root: string): readonly CatalogueBug[] {
   const folder = join(root, "spec/rules")
-  const all = [...bugs, ...outOfScope].map(defectOf)
-  for (const mentioned of existsSync(folder) ? readRules(folder).flatMap(mentionedBy) : [])
+  const all = [...bugs, ...outOfScope].map(toCatalogueBug)
+  for (const mentioned of existsSync(folder) ? readRules(folder).flatMap(listMentionedBugs) : [])
     if (findEntry(mentioned.id, all) === undefined) all.push(mentioned)
   return all
 }

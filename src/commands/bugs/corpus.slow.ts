@@ -1,24 +1,24 @@
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { affectedIn, hasBug, matrixReason } from "../../formats/spec/affected.ts"
+import { findMatrixReason, hasBug, parseAffected } from "../../formats/spec/affected.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
 import { readProfiles } from "../../formats/spec/profiles.ts"
 import { readRules } from "../../formats/spec/rules.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { isAsExpected } from "./examine.ts"
-import { comparable } from "./matrix.ts"
-import { pairOf } from "./pair.ts"
-import { recordedFigures } from "./recorded.ts"
+import { selectComparableBugs } from "./matrix.ts"
+import { buildScenarioPair } from "./pair.ts"
+import { readRecordedFigures } from "./recorded.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 const rules = readRules(join(packageRoot, "spec/rules"))
 const profiles = readProfiles(packageRoot, systems)
-const recorded = recordedFigures(packageRoot, bugs)
+const recorded = readRecordedFigures(packageRoot, bugs)
 
 describe.each(bugs)("$id", (bug) => {
   test("changes a rule, and nothing else", () => {
-    const { before, after } = pairOf(bug, systems)
+    const { before, after } = buildScenarioPair(bug, systems)
     expect(before.config).not.toEqual(after.config)
     expect(before.property.name).toBe(bug.property)
   })
@@ -29,15 +29,20 @@ describe.each(bugs)("$id", (bug) => {
   })
 
   test("tells by number which releases have it, where its system has versions", () => {
-    if (comparable([bug], profiles).compared.length > 0) expect(affectedIn(bug)).toBeDefined()
+    if (selectComparableBugs([bug], profiles).compared.length > 0) expect(parseAffected(bug)).toBeDefined()
   })
 
   test("is brought back by what some version did that has it, where there is one; an unreported defect is in no profile", () => {
-    const releases = affectedIn(bug)
-    if (bug.number !== undefined || comparable([bug], profiles).compared.length === 0 || releases === undefined) return
+    const releases = parseAffected(bug)
+    if (
+      bug.number !== undefined ||
+      selectComparableBugs([bug], profiles).compared.length === 0 ||
+      releases === undefined
+    )
+      return
     const affected = profiles.filter(({ system, version }) => system === bug.model && hasBug(releases, version))
     const did = affected.filter(({ choices }) => Object.entries(bug.choice).every(([id, is]) => choices[id]?.is === is))
-    expect(did.length > 0 || affected.every((one) => matrixReason(bug, one))).toBe(true)
+    expect(did.length > 0 || affected.every((one) => findMatrixReason(bug, one))).toBe(true)
   })
 
   test("explains what comes out otherwise in versions that there are", () => {

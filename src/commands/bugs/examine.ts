@@ -8,10 +8,10 @@ import {
 } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { type Pair, pairOf, type Side } from "./pair.ts"
+import { type BugScenario, type BugScenarioPair, buildScenarioPair } from "./pair.ts"
 
 /** The results of searching for a bug with and without its rule, and in random runs. */
-export interface Figures {
+export interface BugFigures {
   readonly id: string
   readonly system: Bug["system"]
   readonly property: string
@@ -34,31 +34,31 @@ export interface RunsOfSeed {
 }
 
 /** The figures, with the scenarios and the search that they come from. */
-export interface Examined {
+export interface ExaminedBug {
   readonly bug: Bug
-  readonly pair: Pair
-  readonly figures: Figures
+  readonly pair: BugScenarioPair
+  readonly figures: BugFigures
   readonly found: { readonly report: ExhaustiveReport; readonly violation: Violation } | null
 }
 
 /** How much deeper than the bug the scenario with the current rule is searched. */
-const deeper = 1.5
+const depthFactor = 1.5
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] as const
 /** States of a random run at most. */
 const runDepth = 80
 
 /** Searches for a bug with and without its rule, and in random runs. */
-export function examine(
+export function examineBug(
   bug: Bug,
   systems: readonly System[],
   watch: Partial<Watch> = {},
-  inRandomRuns = overTenSeeds,
-): Examined {
-  const pair = pairOf(bug, systems)
+  inRandomRuns = measureOverTenSeeds,
+): ExaminedBug {
+  const pair = buildScenarioPair(bug, systems)
   const before = search(pair.before, Number.POSITIVE_INFINITY, watch)
   const { violation } = before
   const length = violation?.length ?? null
-  const after = search(pair.after, Math.ceil(deeper * ((length ?? bug.length) + 1)), watch)
+  const after = search(pair.after, Math.ceil(depthFactor * ((length ?? bug.length) + 1)), watch)
   return {
     bug,
     pair,
@@ -75,26 +75,26 @@ export function examine(
 }
 
 /** Whether the bug was found by a shortest trace of the expected length, and not with the current rule. */
-export const isAsExpected = ({ length: expected }: Bug, { before, after }: Figures): boolean =>
+export const isAsExpected = ({ length: expected }: Bug, { before, after }: BugFigures): boolean =>
   before.verdict === "violated" &&
   before.shortest &&
   before.length === expected &&
   (after.verdict === "holds" || after.verdict === "holds-to-bound")
 
-const search = ({ model, property }: Side, depth: number, watch: Partial<Watch>): ExhaustiveReport =>
+const search = ({ model, property }: BugScenario, depth: number, watch: Partial<Watch>): ExhaustiveReport =>
   exhaustive(model, [property], { ...watch, depth })
 
 /**
  * The random runs that it takes to violate the property, over ten seeds. A seed is given up as soon as it needs more runs than half
  * of the others, since it cannot move the median then. If half of the seeds find nothing, there is no median.
  */
-function overTenSeeds(side: Side, bug: Bug, watch: Partial<Watch>): Figures["random"] {
+function measureOverTenSeeds(side: BugScenario, bug: Bug, watch: Partial<Watch>): BugFigures["random"] {
   const middle = seeds.length / 2
   const found: RunsOfSeed[] = []
   let failed = 0
   for (const seed of seeds) {
     const runsMax = found[middle]?.runs ?? bug.runs
-    const one = runsOfSeed(side, bug, { seed, runs: runsMax }, watch)
+    const one = countRunsToViolation(side, bug, { seed, runs: runsMax }, watch)
     if (one !== null) found.push(one)
     else if (runsMax === bug.runs) failed += 1
     if (failed === middle) break
@@ -107,8 +107,8 @@ function overTenSeeds(side: Side, bug: Bug, watch: Partial<Watch>): Figures["ran
 }
 
 /** The random runs that a seed needs to violate the property, or null if that takes more than the given ones. */
-export function runsOfSeed(
-  { model, property }: Side,
+export function countRunsToViolation(
+  { model, property }: BugScenario,
   { strategy }: Pick<Bug, "strategy">,
   { seed, runs }: RunsOfSeed,
   watch: Partial<Watch> = {},

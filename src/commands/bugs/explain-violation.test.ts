@@ -4,7 +4,7 @@ import { systems } from "../../../properties/systems.ts"
 import { readBugs } from "../../formats/spec/bugs.ts"
 import { readTrace } from "../../formats/trace/read.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { explanationsOf } from "./explain-violation.ts"
+import { explainViolation } from "./explain-violation.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
 
@@ -12,7 +12,7 @@ const bugs = readBugs(join(packageRoot, "spec/bugs"))
 const explained = (id: string, property?: string) => {
   const { data, system, config } = readTrace(join(packageRoot, `traces/bugs/${id}.yaml`), systems)
   const violation = { ...data, property: property ?? data.property }
-  return explanationsOf(violation, { system, config }, bugs).map(({ bug, without }) => [bug.id, without])
+  return explainViolation(violation, { system, config }, bugs).map(({ bug, without }) => [bug.id, without])
 }
 
 test("the trace of a bug is explained by that bug, and by the rule that corrects it", () => {

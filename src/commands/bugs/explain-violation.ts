@@ -1,24 +1,24 @@
 import { propertiesNamed, retrace, type Step, type Violation } from "../../engine/index.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
-import { correctionOf } from "../../formats/spec/known-defects.ts"
-import { type Override, override } from "../../formats/spec/overrides.ts"
+import { findFix } from "../../formats/spec/known-defects.ts"
+import { applyOverrides, type Override } from "../../formats/spec/overrides.ts"
 import { propertiesByName, type System } from "../../formats/spec/system.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 
-interface BrokenProperty extends Pick<Violation, "property" | "steps"> {
+interface ViolationSteps extends Pick<Violation, "property" | "steps"> {
   readonly healing?: readonly Step[] | undefined
   readonly loop?: readonly Step[] | undefined
 }
 
 /** A system with its configuration. */
-interface Configured {
+interface ConfiguredSystem {
   readonly system: System
   readonly config: unknown
 }
 
 /** A known bug that explains a violation, and the rules with which the same steps do no harm. */
-export interface Explanation {
+export interface BugExplanation {
   readonly bug: Bug
   readonly without: readonly string[]
 }
@@ -28,11 +28,11 @@ export interface Explanation {
  * steps break nothing once these rules are corrected. A bug that older versions had must break the same property. One that
  * the current rules have can break others too.
  */
-export function explanationsOf(
-  violation: BrokenProperty,
-  configured: Configured,
+export function explainViolation(
+  violation: ViolationSteps,
+  configured: ConfiguredSystem,
   bugs: readonly Bug[],
-): readonly Explanation[] {
+): readonly BugExplanation[] {
   const properties = propertiesByName(configured.system, configured.config)
   const isBroken = (property: string): boolean =>
     property === violation.property ||
@@ -40,20 +40,20 @@ export function explanationsOf(
   return bugs
     .filter(({ property, mended }) => mended !== undefined || isBroken(property))
     .flatMap((bug) => {
-      const corrected = correctionOf(bug, configured.system, configured.config)
-      return corrected.length > 0 && isHarmless(violation, configured, corrected)
-        ? [{ bug, without: corrected.map(({ text }) => text) }]
+      const fixes = findFix(bug, configured.system, configured.config)
+      return fixes.length > 0 && isHarmless(violation, configured, fixes)
+        ? [{ bug, without: fixes.map(({ text }) => text) }]
         : []
     })
 }
 
 /** Whether the steps of a violation break nothing under the corrected rules. */
 function isHarmless(
-  { property: name, steps, healing, loop }: BrokenProperty,
-  { system, config }: Configured,
-  corrected: readonly Override[],
+  { property: name, steps, healing, loop }: ViolationSteps,
+  { system, config }: ConfiguredSystem,
+  fixes: readonly Override[],
 ): boolean {
-  const changed = override(system, config, corrected)
+  const changed = applyOverrides(system, config, fixes)
   const property = propertiesByName(system, changed).find((one) => one.name === name)
   if (property === undefined) return false
   const plain = (some: readonly Step[] = []) => some as TraceData["steps"]
@@ -65,7 +65,7 @@ function isHarmless(
     healing: plain(healing),
     loop: plain(loop),
   }
-  const trace = { file: "", notes: [], system, data, property, overrides: corrected }
+  const trace = { file: "", notes: [], system, data, property, overrides: fixes }
   const model = system.model(changed)
   if (judgeTrace({ ...trace, config: changed, model }).kind !== "fixed") return false
   // A correction that only adds messages leaves a trace of single messages stuck, and removes no harm.

@@ -1,13 +1,13 @@
 import { type ExhaustiveOptions, exhaustive } from "../../engine/index.ts"
-import { affectedIn, hasBug, matrixReason } from "../../formats/spec/affected.ts"
+import { findMatrixReason, hasBug, parseAffected } from "../../formats/spec/affected.ts"
 import type { Bug } from "../../formats/spec/bugs.ts"
-import { configurationOf } from "../../formats/spec/configuration.ts"
+import { readPlainConfiguration } from "../../formats/spec/configuration.ts"
 import type { Profile } from "../../formats/spec/profiles.ts"
-import { systemOf } from "../../formats/spec/scenario.ts"
+import { findSystem } from "../../formats/spec/scenario.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { type Side, sideOf } from "./pair.ts"
-import { agreeOn, recording } from "./rule-reads.ts"
+import { type BugScenario, buildBugScenario } from "./pair.ts"
+import { agreeOn, recordRuleReads } from "./rule-reads.ts"
 
 /**
  * The result of a bug's scenario under the rules of a version:
@@ -20,7 +20,7 @@ import { agreeOn, recording } from "./rule-reads.ts"
 export type CellVerdict = "found" | "holds" | "bounded" | "impossible" | "open"
 
 /** A bug under the rules of a version. */
-export interface Cell {
+export interface MatrixCell {
   readonly profile: string
   readonly verdict: CellVerdict
   /** Steps of the shortest trace, if the bug was found. */
@@ -37,12 +37,12 @@ export interface Cell {
 }
 
 /** How a cell compares with the entry of the bug. */
-export type Agreement = "agrees" | "differs" | "explained" | "needless" | "unsaid" | "undecided"
+export type CellAgreement = "agrees" | "differs" | "explained" | "needless" | "unsaid" | "undecided"
 
 /** A bug under the rules of every version. */
-export interface Row {
+export interface MatrixRow {
   readonly bug: Bug
-  readonly cells: readonly Cell[]
+  readonly cells: readonly MatrixCell[]
 }
 
 export interface MatrixOptions
@@ -54,35 +54,35 @@ export interface MatrixOptions
 }
 
 /** Steps that are searched beyond those of the bug. */
-const beyond = 2
+const extraSteps = 2
 
 /** Searches the scenario of a bug under the rules of each version, without the choice that brings the bug back. */
-export function matrixRow(
+export function searchMatrixRow(
   bug: Bug,
   profiles: readonly Profile[],
   systems: readonly System[],
   options: MatrixOptions,
-): Row {
-  const system = systemOf(bug.document, systems, bug.model)
-  const releases = affectedIn(bug)
+): MatrixRow {
+  const system = findSystem(bug.document, systems, bug.model)
+  const releases = parseAffected(bug)
   const searches: Search[] = []
-  const cells = profiles.map((profile): Cell => {
+  const cells = profiles.map((profile): MatrixCell => {
     const { name, version } = profile
-    const said = {
+    const declared = {
       profile: name,
       affected: releases === undefined ? null : hasBug(releases, version),
-      because: matrixReason(bug, profile) ?? null,
+      because: findMatrixReason(bug, profile) ?? null,
     }
-    const config = configOf(bug, system, systems, name, options.root)
-    if (config === undefined) return { ...said, ...unsearched, verdict: "impossible" }
+    const config = buildConfig(bug, system, systems, name, options.root)
+    if (config === undefined) return { ...declared, ...unsearched, verdict: "impossible" }
     const known = searches.find((one) => agreeOn(one.read, system, one.config, config))
-    if (known !== undefined) return { ...said, ...known.found, sameAs: known.profile }
-    if (options.shouldStop?.() === true) return { ...said, ...unsearched, verdict: "open" }
+    if (known !== undefined) return { ...declared, ...known.found, sameAs: known.profile }
+    if (options.shouldStop?.() === true) return { ...declared, ...unsearched, verdict: "open" }
     options.onSearch?.(profile)
     const search = searchUnder(bug, system, config, name, options)
-    if (search === undefined) return { ...said, ...unsearched, verdict: "impossible" }
+    if (search === undefined) return { ...declared, ...unsearched, verdict: "impossible" }
     if (search.found.verdict !== "open") searches.push(search)
-    return { ...said, ...search.found, sameAs: null }
+    return { ...declared, ...search.found, sameAs: null }
   })
   return { bug, cells }
 }
@@ -95,11 +95,11 @@ interface Search {
   readonly profile: string
   readonly config: unknown
   readonly read: ReadonlySet<string>
-  readonly found: Pick<Cell, "verdict" | "length" | "states" | "depth">
+  readonly found: Pick<MatrixCell, "verdict" | "length" | "states" | "depth">
 }
 
 /** The scenario with the rules of a version, except those that it gives itself; undefined if it cannot be built. */
-function configOf(
+function buildConfig(
   { document }: Bug,
   system: System,
   systems: readonly System[],
@@ -108,7 +108,7 @@ function configOf(
 ): unknown {
   const path = [...(system.profileAt ?? []), "profile"]
   const override = { text: `${path.join(".")}=${profile}`, path, value: profile }
-  return orNone(() => configurationOf(document, system, systems, { overrides: [override], root }))
+  return tryBuild(() => readPlainConfiguration(document, system, systems, { overrides: [override], root }))
 }
 
 function searchUnder(
@@ -118,12 +118,12 @@ function searchUnder(
   profile: string,
   { maxStates, shouldStop = () => false, onProgress, memoryLeft }: MatrixOptions,
 ): Search | undefined {
-  const recorded = recording(system, config)
-  const side = orNone((): Side => sideOf(bug, system, recorded.config))
+  const recorded = recordRuleReads(system, config)
+  const side = tryBuild((): BugScenario => buildBugScenario(bug, system, recorded.config))
   if (side === undefined) return undefined
   let isStopped = false
   const { verdict, violation, states, provedDepth } = exhaustive(side.model, [side.property], {
-    depth: bug.length + 1 + beyond,
+    depth: bug.length + 1 + extraSteps,
     ...(maxStates === undefined ? {} : { maxStates }),
     ...(onProgress === undefined ? {} : { onProgress }),
     ...(memoryLeft === undefined ? {} : { memoryLeft }),
@@ -148,7 +148,7 @@ function searchUnder(
 }
 
 /** The result, or undefined if the rules make it impossible. */
-function orNone<T>(make: () => T): T | undefined {
+function tryBuild<T>(make: () => T): T | undefined {
   try {
     return make()
   } catch (error) {
@@ -158,17 +158,17 @@ function orNone<T>(make: () => T): T | undefined {
 }
 
 /** Compares the result of a search with the entry of the bug. */
-export function agreement({ verdict, affected, because }: Cell): Agreement {
+export function compareWithEntry({ verdict, affected, because }: MatrixCell): CellAgreement {
   if (affected === null) return because === null ? "unsaid" : "explained"
   if (verdict === "open") return "undecided"
-  const isAsSaid = verdict === "found" ? affected : verdict !== "bounded" && !affected
-  if (isAsSaid) return because === null ? "agrees" : "needless"
+  const isAsDeclared = verdict === "found" ? affected : verdict !== "bounded" && !affected
+  if (isAsDeclared) return because === null ? "agrees" : "needless"
   if (because !== null) return "explained"
   return verdict === "bounded" ? "undecided" : "differs"
 }
 
 /** The bugs that can be compared with versions of their model, and for each other one the reason why not. */
-export function comparable(
+export function selectComparableBugs(
   bugs: readonly Bug[],
   profiles: readonly Profile[],
 ): { readonly compared: readonly Bug[]; readonly leftOut: readonly { readonly id: string; readonly why: string }[] } {

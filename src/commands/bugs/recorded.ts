@@ -2,15 +2,15 @@ import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Bug } from "../../formats/spec/bugs.ts"
 import { QuorateError } from "../../support/errors.ts"
-import type { Figures } from "./examine.ts"
+import type { BugFigures } from "./examine.ts"
 
 /** The file with the figures of the last run of the corpus. */
 export const recordFile = (root: string): string => join(root, "spec/bugs/recorded.json")
 
 /** The figures of the last run of the corpus, in the order of the bugs. Fails with FILE if some are missing. */
-export function recordedFigures(root: string, bugs: readonly Bug[]): readonly Figures[] {
+export function readRecordedFigures(root: string, bugs: readonly Bug[]): readonly BugFigures[] {
   const file = recordFile(root)
-  const all = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as readonly Figures[]) : []
+  const all = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as readonly BugFigures[]) : []
   return bugs.map(({ id }) => {
     const figures = all.find((one) => one.id === id)
     if (figures !== undefined) return figures
@@ -19,7 +19,7 @@ export function recordedFigures(root: string, bugs: readonly Bug[]): readonly Fi
 }
 
 /** The text of that file. */
-export const recordText = (figures: readonly Figures[]): string => `${JSON.stringify(figures, null, 2)}\n`
+export const formatFigures = (figures: readonly BugFigures[]): string => `${JSON.stringify(figures, null, 2)}\n`
 
 /** Steps to count for each random run that a bug needs: ten seeds, of about fifty states each. */
 const stepsPerRun = 500
@@ -27,14 +27,18 @@ const stepsPerRun = 500
 const unknownCost = Number.MAX_SAFE_INTEGER
 
 /** Roughly how many steps it takes to examine a bug, by the figures of its last run. */
-export function costOf(figures: Figures | undefined): number {
+export function estimateCost(figures: BugFigures | undefined): number {
   if (figures === undefined) return unknownCost
   const { after, random } = figures
   return after.distinct + stepsPerRun * (random.medianRuns ?? 0)
 }
 
 /** Splits work into parts of about the same weight: the heaviest item first, each to the lightest part so far. */
-export function shares<T>(all: readonly T[], weight: (one: T) => number, count: number): readonly (readonly T[])[] {
+export function splitByWeight<T>(
+  all: readonly T[],
+  weight: (one: T) => number,
+  count: number,
+): readonly (readonly T[])[] {
   const parts = Array.from({ length: count }, () => ({ weight: 0, members: [] as T[] }))
   for (const one of all.toSorted((a, b) => weight(b) - weight(a))) {
     const lightest = parts.reduce((least, part) => (part.weight < least.weight ? part : least))

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { z } from "zod"
 import { system } from "../../formats/spec/system.ts"
-import { agreeOn, recording } from "./rule-reads.ts"
+import { agreeOn, recordRuleReads } from "./rule-reads.ts"
 
 const config = z.strictObject({
   size: z.int().default(3),
@@ -25,7 +25,7 @@ const toy = system({
 const standard = config.parse({})
 
 test("a configuration records which of its rules are read, and nothing else", () => {
-  const { config: copy, read } = recording(toy, standard)
+  const { config: copy, read } = recordRuleReads(toy, standard)
   const { size, brokers } = copy as Config
   expect([size, brokers.count, [...read]]).toEqual([3, 1, []])
   expect([brokers.fencing, [...read]]).toEqual(["on", ["brokers.fencing"]])
@@ -38,7 +38,7 @@ test.each<[string, (config: Config) => unknown]>([
   ["written out", (all) => JSON.stringify(all)],
   ["gone through", ({ brokers }) => Object.entries(brokers)],
 ])("a rule in a part that is %s counts as read", (_how, use) => {
-  const { config: copy, read } = recording(toy, standard)
+  const { config: copy, read } = recordRuleReads(toy, standard)
   use(copy as Config)
   expect(read.has("brokers.fencing")).toBe(true)
 })

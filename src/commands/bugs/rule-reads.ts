@@ -13,20 +13,20 @@ export interface RecordingConfig {
  * A copy of a configuration that records which rules a model reads. The model cannot depend on any other rule, so it behaves
  * the same under every configuration that agrees on the rules that were read.
  */
-export function recording(system: System, config: unknown): RecordingConfig {
+export function recordRuleReads(system: System, config: unknown): RecordingConfig {
   const read = new Set<string>()
   const rules = ruleChoices(system)
-  return { config: recordingPart(config, [], rules, read), read }
+  return { config: proxyPart(config, [], rules, read), read }
 }
 
-function recordingPart(part: unknown, at: readonly string[], rules: readonly RuleChoice[], read: Set<string>): unknown {
+function proxyPart(part: unknown, at: readonly string[], rules: readonly RuleChoice[], read: Set<string>): unknown {
   const below = rules.filter(({ path }) => path.length > at.length && at.every((key, index) => key === path[index]))
   if (typeof part !== "object" || part === null || below.length === 0) return part
   const own = new Map(
     below.filter(({ path }) => path.length === at.length + 1).map(({ id, path }) => [path.at(-1), id]),
   )
   const copy = Object.fromEntries(
-    Object.entries(part).map(([key, value]) => [key, recordingPart(value, [...at, key], below, read)]),
+    Object.entries(part).map(([key, value]) => [key, proxyPart(value, [...at, key], below, read)]),
   )
   return new Proxy(copy, {
     get(target, key) {

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
-import type { Figures } from "./examine.ts"
-import { costOf, shares } from "./recorded.ts"
+import type { BugFigures } from "./examine.ts"
+import { estimateCost, splitByWeight } from "./recorded.ts"
 
 test.each([1, 2, 3, 7])("%i parts have everything once, and none weighs much more than the others", (count) => {
   const all = Array.from({ length: 45 }, (_, index) => ((index * 37) % 45) + 1)
-  const parts = shares(all, (one) => one, count)
+  const parts = splitByWeight(all, (one) => one, count)
   expect(parts.flat().toSorted((a, b) => a - b)).toEqual(all.toSorted((a, b) => a - b))
   const weights = parts.map((part) => part.reduce((sum, one) => sum + one, 0))
   expect(Math.max(...weights) - Math.min(...weights)).toBeLessThanOrEqual(45)
 })
 
 test("what is not known yet comes first, and what was hard before it comes before what was easy", () => {
-  const figures = (distinct: number, medianRuns: number | null): Figures => ({
+  const figures = (distinct: number, medianRuns: number | null): BugFigures => ({
     id: "KIP-1",
     system: "kafka",
     property: "x",
@@ -20,6 +20,6 @@ test("what is not known yet comes first, and what was hard before it comes befor
     random: { medianRuns, quickest: null },
   })
   const all = { easy: figures(10, 3), unknown: undefined, large: figures(2_000, null), rare: figures(10, 9) }
-  const hardest = Object.entries(all).toSorted(([, a], [, b]) => costOf(b) - costOf(a))
+  const hardest = Object.entries(all).toSorted(([, a], [, b]) => estimateCost(b) - estimateCost(a))
   expect(hardest.map(([name]) => name)).toEqual(["unknown", "rare", "large", "easy"])
 })

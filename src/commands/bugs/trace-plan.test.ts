@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
-import { tracePlan } from "./trace-plan.ts"
+import { planTraces } from "./trace-plan.ts"
 
 const root = toyRoot()
 fileIn(root, "traces/lamp/shines.yaml", 'says: "It shines. Wrong here: no bulb"\n')
@@ -17,7 +17,7 @@ const wrongModels = [
 const all = { wrongModels, bugs: [{ id: "LAMP-1" }] }
 
 function due(given: readonly string[], wanted = all): readonly string[] {
-  const plan = tracePlan(root, wanted, given)
+  const plan = planTraces(root, wanted, given)
   return [...plan.wrongModels, ...plan.bugs].map(({ file }) => file.replace("traces/", ""))
 }
 
@@ -45,6 +45,6 @@ test("an unknown name is refused", () => {
 })
 
 test("files of no mutant and no bug are named", () => {
-  const { orphans } = tracePlan(root, { wrongModels: wrongModels.filter((one) => one.wrong !== "no bulb"), bugs: [] })
+  const { orphans } = planTraces(root, { wrongModels: wrongModels.filter((one) => one.wrong !== "no bulb"), bugs: [] })
   expect(orphans).toEqual(["traces/bugs/LAMP-1.yaml", "traces/lamp/shines.yaml"])
 })

@@ -1,19 +1,19 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join, posix } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
-import { nearest } from "../../support/nearest.ts"
+import { findNearest } from "../../support/nearest.ts"
 import { partAt } from "../../support/validate.ts"
 import { readDocument } from "../../support/yaml/document.ts"
 
 /** A mutant, as far as the place of its trace depends on it. */
-interface Wrong {
+interface MutantIdentity {
   readonly system: string
   readonly property: string
   readonly wrong: string
 }
 
 /** A trace that `traces/` should hold. */
-interface Wanted<Of> {
+interface WantedTrace<Of> {
   readonly of: Of
   /** Its path within the package. */
   readonly file: string
@@ -23,13 +23,13 @@ interface Wanted<Of> {
 
 /** The traces to write, and the files in `traces/` that belong to no mutant and no bug. A bug may have a second one in `real/`. */
 export interface TracePlan<W, B> {
-  readonly wrongModels: readonly Wanted<W>[]
-  readonly bugs: readonly Wanted<B>[]
+  readonly wrongModels: readonly WantedTrace<W>[]
+  readonly bugs: readonly WantedTrace<B>[]
   readonly orphans: readonly string[]
 }
 
 /** Selects the traces that are missing or named. A name is a model, a property, a file, the id of a bug, or `bugs`. */
-export function tracePlan<W extends Wrong, B extends { readonly id: string }>(
+export function planTraces<W extends MutantIdentity, B extends { readonly id: string }>(
   root: string,
   all: { readonly wrongModels: readonly W[]; readonly bugs: readonly B[] },
   given: readonly string[] = [],
@@ -39,18 +39,18 @@ export function tracePlan<W extends Wrong, B extends { readonly id: string }>(
     .map((file) => `traces/${file.replaceAll("\\", "/")}`)
     .filter((file) => file.endsWith(".yaml"))
     .toSorted()
-  const wrongModels = placed(all.wrongModels, files, root)
+  const wrongModels = assignFiles(all.wrongModels, files, root)
   const bugs = all.bugs.map((of) => ({ of, file: `traces/bugs/${of.id}.yaml`, names: ["bugs", of.id] }))
   const wanted = [...wrongModels, ...bugs]
   const words = given.map((word) => posix.normalize(word))
   const valid = wanted.flatMap(({ file, names }) => [file, ...names])
   const unknown = words.find((word) => !valid.includes(word))
   if (unknown !== undefined) {
-    const meant = nearest(unknown, valid)
-    const says = `expected a model, a property, a bug or the path of one of their traces, found ${unknown}`
-    throw new QuorateError("USAGE", meant === undefined ? says : `${says}; did you mean ${meant}?`)
+    const meant = findNearest(unknown, valid)
+    const message = `expected a model, a property, a bug or the path of one of their traces, found ${unknown}`
+    throw new QuorateError("USAGE", meant === undefined ? message : `${message}; did you mean ${meant}?`)
   }
-  const isDue = ({ file, names }: Wanted<unknown>): boolean =>
+  const isDue = ({ file, names }: WantedTrace<unknown>): boolean =>
     !files.includes(file) || [file, ...names].some((name) => words.includes(name))
   return {
     wrongModels: wrongModels.filter(isDue),
@@ -63,12 +63,16 @@ export function tracePlan<W extends Wrong, B extends { readonly id: string }>(
  * The file of each mutant: `PROPERTY.yaml`, `PROPERTY-2.yaml` and so on. A file says what is wrong in it, so the order of the
  * mutants does not matter. A mutant that no file names takes the first name that is left.
  */
-function placed<W extends Wrong>(wrongModels: readonly W[], files: readonly string[], root: string): Wanted<W>[] {
+function assignFiles<W extends MutantIdentity>(
+  wrongModels: readonly W[],
+  files: readonly string[],
+  root: string,
+): WantedTrace<W>[] {
   const stem = ({ system, property }: W): string => `traces/${system}/${property}`
   const own = wrongModels.map((one) =>
     files
       .filter((file) => file.replace(/(-\d+)?\.yaml$/, "") === stem(one) || file === `${stem(one)}.yaml`)
-      .find((file) => saysIn(join(root, file)).endsWith(`Wrong here: ${one.wrong}`)),
+      .find((file) => readDescription(join(root, file)).endsWith(`Wrong here: ${one.wrong}`)),
   )
   const taken = new Set(own)
   return wrongModels.map((of, index) => {
@@ -83,7 +87,7 @@ function placed<W extends Wrong>(wrongModels: readonly W[], files: readonly stri
 }
 
 /** Empty for a damaged file, so that it can be written again. */
-function saysIn(path: string): string {
+function readDescription(path: string): string {
   try {
     return String(partAt(readDocument(path).data, ["says"]))
   } catch (error) {

@@ -2,19 +2,19 @@ import { join } from "node:path"
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { exhaustive } from "../../engine/index.ts"
-import { entryOf, readBugs } from "../../formats/spec/bugs.ts"
+import { readBugs, requireBugEntry } from "../../formats/spec/bugs.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import type { Examined } from "./examine.ts"
-import { pairOf } from "./pair.ts"
-import { bugTraceAgain, bugTraceText } from "./trace.ts"
+import type { ExaminedBug } from "./examine.ts"
+import { buildScenarioPair } from "./pair.ts"
+import { formatBugTrace, rewriteBugTrace } from "./trace.ts"
 
 const bugs = readBugs(join(packageRoot, "spec/bugs"))
-const bug = entryOf("KAFKA-1028", { bugs, outOfScope: [] }) as (typeof bugs)[number]
-const pair = pairOf(bug, systems)
+const bug = requireBugEntry("KAFKA-1028", { bugs, outOfScope: [] }) as (typeof bugs)[number]
+const pair = buildScenarioPair(bug, systems)
 const report = exhaustive(pair.before.model, [pair.before.property], {})
 
-const examined = { bug, pair, found: { report, violation: report.violation } } as Examined
-const fresh = bugTraceText(examined)
+const examined = { bug, pair, found: { report, violation: report.violation } } as ExaminedBug
+const fresh = formatBugTrace(examined)
 
 /** The fresh trace with one text replaced. */
 function edited(from: string | RegExp, to: string): string {
@@ -24,14 +24,14 @@ function edited(from: string | RegExp, to: string): string {
 
 test("a recorded trace that still holds stays, however it was found", () => {
   const recorded = edited(/states: \d+/, "states: 7")
-  expect(bugTraceText(examined, recorded)).toBe(recorded)
+  expect(formatBugTrace(examined, recorded)).toBe(recorded)
 })
 
 test("it keeps the former value of a later choice, unless it is written again by name", () => {
-  const recorded = bugTraceText(examined, edited("  kafka: {", "  kafka: { offsetReset: earliest,"))
+  const recorded = formatBugTrace(examined, edited("  kafka: {", "  kafka: { offsetReset: earliest,"))
   expect(recorded).toContain("offsetReset: earliest")
-  expect(bugTraceText(examined, recorded)).toBe(recorded)
-  expect(bugTraceAgain(bug, pair.before, recorded)).toBe(fresh)
+  expect(formatBugTrace(examined, recorded)).toBe(recorded)
+  expect(rewriteBugTrace(bug, pair.before, recorded)).toBe(fresh)
 })
 
 test.each([
@@ -40,9 +40,9 @@ test.each([
   ["a step that is not possible", /(?<=\nsteps:\n {2}- action: )\w+/, "Gone"],
   ["a step too few", /(?<=\nsteps:\n) {2}- .*\n( {4}.*\n)+/, ""],
 ])("a trace with %s is written again", (_, from, to) => {
-  expect(bugTraceText(examined, edited(from, to))).toBe(fresh)
+  expect(formatBugTrace(examined, edited(from, to))).toBe(fresh)
 })
 
 test("steps that no longer violate the property are not kept", () => {
-  expect(bugTraceAgain(bug, pair.after, fresh)).toBeNull()
+  expect(rewriteBugTrace(bug, pair.after, fresh)).toBeNull()
 })

@@ -1,7 +1,7 @@
 import type { CommonError } from "../../formats/spec/common-errors.ts"
 
 /** `NotEnoughReplicasException`, `NOT_ENOUGH_REPLICAS` and "not enough replicas" have the same words. */
-const wordsOf = (text: string): string =>
+const normaliseWords = (text: string): string =>
   text
     .replaceAll(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, " ")
     .toLowerCase()
@@ -10,18 +10,18 @@ const wordsOf = (text: string): string =>
     .trim()
 
 /** The suffix of a Java class is optional, if the rest of the name has several words. */
-const patternOf = (message: string): RegExp =>
+const buildPattern = (message: string): RegExp =>
   new RegExp(
-    `\\b${wordsOf(message)
+    `\\b${normaliseWords(message)
       .replace(/(?<= \w+) exception$/, "")
       .replaceAll(" … ", "(?: \\w+){0,12} ")}\\b`,
   )
 
 /** The common errors that a pasted message contains. A stack trace ends with its root cause, so the last match comes first. */
-export function usualCauses(errors: readonly CommonError[], query: string): readonly CommonError[] {
-  const words = wordsOf(query)
+export function findUsualCauses(errors: readonly CommonError[], query: string): readonly CommonError[] {
+  const words = normaliseWords(query)
   return errors
-    .map((error) => ({ error, at: Math.max(...error.messages.map((message) => words.search(patternOf(message)))) }))
+    .map((error) => ({ error, at: Math.max(...error.messages.map((message) => words.search(buildPattern(message)))) }))
     .filter(({ at }) => at >= 0)
     .sort((a, b) => b.at - a.at)
     .map(({ error }) => error)

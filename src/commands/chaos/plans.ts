@@ -1,7 +1,7 @@
 import * as fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
-import { knownOptions } from "../../support/known-options.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { checkOptionNames } from "../../support/known-options.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { faultId, faultKinds, faultLabel, faultNames, usualFaults } from "./catalogue.ts"
 import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
@@ -49,7 +49,7 @@ function knownFault(name: Parameters<typeof faultId>[0]): FaultKind {
   if (Object.hasOwn(faultKinds, kind)) return kind
   throw new QuorateError(
     "USAGE",
-    `faults: expected a known fault, found ${name}${suggestion(name, faultNames.map(faultLabel))}`,
+    `faults: expected a known fault, found ${name}${formatSuggestion(name, faultNames.map(faultLabel))}`,
   )
 }
 
@@ -103,7 +103,7 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
 export function faultPlans(
   options: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {},
 ): fc.Arbitrary<FaultPlan> {
-  const { faults, requests = usualRequests(faults) } = knownOptions("faultPlans", options, {
+  const { faults, requests = usualRequests(faults) } = checkOptionNames("faultPlans", options, {
     faults: true,
     requests: true,
   })

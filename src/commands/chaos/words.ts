@@ -1,6 +1,6 @@
-import { groupedBy } from "../../support/collections.ts"
-import { printable } from "../../support/printable.ts"
-import { counted, grouped, wrapped } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
+import { formatCount, formatNumber, wrapText } from "../../support/text.ts"
 import { descriptionOf, faultLabel } from "./catalogue.ts"
 import type { FailureOf, ReportOf } from "./core/outcome.ts"
 import type { ApplicationFailure, RunEvidence } from "./types.ts"
@@ -14,7 +14,9 @@ export interface ChaosWords {
 }
 
 function tally(title: string, counts: ReportOf["checks"], never: string): readonly string[] {
-  const some = Object.entries(counts).flatMap(([name, count = 0]) => (count > 0 ? `${name} ${grouped(count)}` : []))
+  const some = Object.entries(counts).flatMap(([name, count = 0]) =>
+    count > 0 ? `${name} ${formatNumber(count)}` : [],
+  )
   const none = Object.keys(counts).filter((name) => counts[name] === 0)
   return [
     ...(some.length > 0 ? [`${title}: ${some.join(", ")}`] : []),
@@ -29,7 +31,7 @@ const logLines = ({ excerpt = [], logs }: RunEvidence): readonly string[] => [
 
 /** The faults that were never injected, by cause. */
 const unfiredLines = ({ unfired = {} }: ReportOf): readonly string[] =>
-  [...groupedBy(Object.entries(unfired), ([, cause]) => cause)].map(
+  [...groupBy(Object.entries(unfired), ([, cause]) => cause)].map(
     ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
   )
 
@@ -49,7 +51,7 @@ function failureWords(failure: FailureOf, effort = ""): ChaosWords {
 }
 
 export const effortOf = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
-  `${counted(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
+  `${formatCount(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
 
 export function chaosWords(report: ReportOf): ChaosWords {
   const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired } = report
@@ -106,11 +108,11 @@ export const sightingLines = ({ promise, story }: ApplicationFailure<string>, wi
 
 function linesOf({ verdict, says, story, remarks }: ChaosWords, width: number): readonly string[] {
   const steps = story.flatMap((line, index) =>
-    wrapped(printable(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
+    wrapText(escapeControlCharacters(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
   )
   return [
-    ...wrapped(printable(`${verdict}: ${says}`), width, "", "  "),
+    ...wrapText(escapeControlCharacters(`${verdict}: ${says}`), width, "", "  "),
     ...(steps.length > 0 ? ["", ...steps, ""] : []),
-    ...remarks.flatMap((line) => wrapped(printable(line), width, "  ", "    ")),
+    ...remarks.flatMap((line) => wrapText(escapeControlCharacters(line), width, "  ", "    ")),
   ]
 }

@@ -1,21 +1,21 @@
 import type { Report, Verdict } from "../../engine/index.ts"
-import { type RunSettings, type Scenario, withoutExcuses } from "../../formats/spec/scenario.ts"
-import { mapped } from "../../support/collections.ts"
-import { runBeyondDefects } from "./beyond-defects.ts"
-import { goalVerdict } from "./goal.ts"
-import type { Host } from "./host.ts"
+import { type RunSettings, type Scenario, withoutExemptions } from "../../formats/spec/scenario.ts"
+import { mapLazily } from "../../support/collections.ts"
+import { runBeyondKnownBugs } from "./beyond-defects.ts"
+import { decideGoalVerdict } from "./goal.ts"
+import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
-import { isNone, settingsFor } from "./options.ts"
-import type { Checked } from "./outcome.ts"
+import { isNone, resolveRunSettings } from "./options.ts"
+import type { CheckResult } from "./outcome.ts"
 import { findIdleRules } from "./replaced-rules.ts"
 import { runMixed } from "./run-mixed.ts"
 import type { ShardJson } from "./shard-json.ts"
-import { resultIn, tallyIn } from "./shard-json.ts"
-import { unusedIn } from "./unused.ts"
-import { newCheckWatch, type ProgressLine, type Stopped } from "./watch.ts"
+import { decodeJobResult, decodeRunTally } from "./shard-json.ts"
+import { findUnusedInput } from "./unused.ts"
+import { newCheckWatch, type ProgressLine, type StopReason } from "./watch.ts"
 
 /** The work that shards have done. */
-export interface Merged {
+export interface MergedShards {
   readonly settings: RunSettings
   readonly shards: Iterable<ShardJson>
   /** Whether runs are missing because of `--budget`. */
@@ -28,26 +28,31 @@ export interface Merged {
 export function check(
   given: Scenario,
   request: CheckOptions,
-  host: Host,
+  host: CheckHost,
   progress: ProgressLine,
-  merged?: Merged,
-): Checked {
-  const settings = merged?.settings ?? settingsFor(given, request)
-  const scenario = request.strict ? withoutExcuses(given) : given
+  merged?: MergedShards,
+): CheckResult {
+  const settings = merged?.settings ?? resolveRunSettings(given, request)
+  const scenario = request.strict ? withoutExemptions(given) : given
   const watch = newCheckWatch(host, settings, request, progress)
-  const shards = merged && { tallies: mapped(merged.shards, tallyIn), results: mapped(merged.shards, resultIn) }
-  const running = { host, settings, request, watch, shards }
+  const shards = merged && {
+    tallies: mapLazily(merged.shards, decodeRunTally),
+    results: mapLazily(merged.shards, decodeJobResult),
+  }
+  const context = { host, settings, request, watch, shards }
   const isMixed = settings.engine !== "exhaustive" && settings.strategy === "mixed"
-  const outcome = isMixed ? runMixed(scenario, running) : runBeyondDefects(scenario, running)
+  const outcome = isMixed ? runMixed(scenario, context) : runBeyondKnownBugs(scenario, context)
   const wasCut = merged?.isTimeOver === true && watch.stopped() === undefined
   const stopped = wasCut ? "time" : watch.stopped()
   const report = wasCut ? withTimeOver(outcome.report) : outcome.report
   const isGoalSearch = request.goal !== undefined
   const idleRules = findIdleRules(outcome, merged?.rulesThatDiffered)
-  const ofEngine = isGoalSearch ? goalVerdict(report, stopped !== undefined) : verdictOf(report, stopped, request)
+  const ofEngine = isGoalSearch
+    ? decideGoalVerdict(report, stopped !== undefined)
+    : decideVerdict(report, stopped, request)
   const verdict = idleRules.length > 0 && !isGoalSearch && ofEngine !== "violated" ? "undecided" : ofEngine
   const isPass = report.violation === undefined && verdict !== "undecided" && request.shard === undefined
-  const unused = isPass && !isNone(request.properties) ? unusedIn(outcome, host.isInterrupted) : undefined
+  const unused = isPass && !isNone(request.properties) ? findUnusedInput(outcome, host.isInterrupted) : undefined
   return { ...outcome, unused, idleRules, settings, report, verdict, isGoalSearch, stopped, seconds: watch.end() }
 }
 
@@ -62,9 +67,13 @@ function withTimeOver(report: Report): Report {
 }
 
 /** A run that was interrupted, or ran out of memory, or of time before its first run ended, has decided nothing. */
-function verdictOf(report: Report, stopped: Stopped | undefined, { properties, deadlock }: CheckOptions): Verdict {
-  const isUnjudgedByWish = report.engine === "random" && isNone(properties) && !deadlock
-  const verdict = isUnjudgedByWish && report.verdict === "unreached" ? "passed" : report.verdict
+function decideVerdict(
+  report: Report,
+  stopped: StopReason | undefined,
+  { properties, deadlock }: CheckOptions,
+): Verdict {
+  const checksNothing = report.engine === "random" && isNone(properties) && !deadlock
+  const verdict = checksNothing && report.verdict === "unreached" ? "passed" : report.verdict
   if (verdict === "violated" || stopped === undefined) return verdict
   const hasRun = report.engine === "exhaustive" || report.runs > 0
   return stopped === "time" && hasRun ? verdict : "undecided"

@@ -1,12 +1,12 @@
 import { isNotice, type Property, propertiesNamed } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import type { CheckOptions } from "./options.ts"
 import { isNone } from "./options.ts"
 
 /** The properties that `--property` names, or those of the scenario, with the notices. */
-export function propertiesFor(
+export function selectProperties(
   { allProperties, properties, system, config }: Scenario,
   names: readonly string[] | undefined,
 ): readonly Property<object>[] {
@@ -20,7 +20,7 @@ export function propertiesFor(
   const valid = allProperties.map(({ name }) => name)
   const unknown = names.find((name) => !valid.includes(name))
   if (unknown === undefined) return propertiesNamed(allProperties, [...names, ...notices.map(({ name }) => name)])
-  const near = suggestion(unknown, [...valid, "none"])
+  const near = formatSuggestion(unknown, [...valid, "none"])
   throw new QuorateError("UNKNOWN_PROPERTY", `--property: expected a property of the model, found ${unknown}${near}`)
 }
 
@@ -28,7 +28,7 @@ export function propertiesFor(
  * A scenario whose model remembers what notices need. A trace of a notice needs the same configuration to replay. Other traces
  * do not, so the configuration stays as it was written.
  */
-export function watchedScenario(
+export function withNoticeTracking(
   scenario: Scenario,
   { engine }: RunSettings,
   { goal, known }: Pick<CheckOptions, "goal" | "known">,

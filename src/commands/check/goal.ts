@@ -1,26 +1,26 @@
 import { type AlwaysNext, exhaustive, isNotice, type Property, type Report, type Verdict } from "../../engine/index.ts"
-import { asProperty } from "../../formats/spec/goal.ts"
+import { goalToProperty } from "../../formats/spec/goal.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { list, nearest } from "../../support/nearest.ts"
-import { judgesAll } from "./results.ts"
+import { findNearest, joinTruncated } from "../../support/nearest.ts"
+import { checksAllProperties } from "./results.ts"
 
 /** The goal of `--goal` as a property. Fails where the scenario has no such goal. */
-export function neverReached(
+export function negateGoal(
   { allProperties, system }: Pick<Scenario, "allProperties" | "system">,
   name: string,
 ): AlwaysNext<object> {
   const goals = allProperties.filter((property) => property.kind === "sometimes")
   const goal = goals.find((one) => one.name === name)
-  if (goal !== undefined) return asProperty(goal)
+  if (goal !== undefined) return goalToProperty(goal)
   const valid = goals.map((one) => one.name)
-  const near = nearest(name, valid)
-  const meant = near === undefined ? `; valid: ${list(valid)}` : `; did you mean ${near}?`
+  const near = findNearest(name, valid)
+  const meant = near === undefined ? `; valid: ${joinTruncated(valid)}` : `; did you mean ${near}?`
   throw new QuorateError("UNKNOWN_PROPERTY", `--goal: expected a goal of ${system.name}, found ${name}${meant}`)
 }
 
 /** The verdict of a search for a goal. */
-export function goalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
+export function decideGoalVerdict({ verdict }: Pick<Report, "verdict">, isStopped: boolean): Verdict | "reached" {
   if (verdict === "violated") return "reached"
   return isStopped || verdict === "undecided" ? "undecided" : "unreached"
 }
@@ -36,7 +36,7 @@ export function withoutRuledOutGoals(scenario: Scenario, report: Report): Report
   const isRuledOut = report.properties.every(
     ({ name, verdict }) => verdict !== "unreached" || (asked.includes(name) && system.needOf?.(name) !== undefined),
   )
-  return isRuledOut && judgesAll({ scenario, properties: scenario.properties })
+  return isRuledOut && checksAllProperties({ scenario, properties: scenario.properties })
     ? { ...report, verdict: "holds" }
     : report
 }
@@ -55,7 +55,7 @@ export function withUnseenNotices(scenario: Scenario, properties: readonly Prope
   const known = new Set(report.properties.map(({ name }) => name))
   const unseen = properties.filter((one) => isNotice(one) && !known.has(one.name))
   if (unseen.length === 0) return report
-  const goals = unseen.map(({ name }) => neverReached(scenario, name))
+  const goals = unseen.map(({ name }) => negateGoal(scenario, name))
   const judged = exhaustive(system.model(watched), goals, { maxStates: statesMax, all: true }).properties
   const found = judged
     .filter(({ verdict }) => verdict === "violated")

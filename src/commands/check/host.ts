@@ -3,7 +3,7 @@ import type { Checkpoint } from "../../engine/index.ts"
 import type { PlanJob, RunsJob, SearchJob } from "./threads/jobs.ts"
 
 /** What a check needs of the program that runs it: a clock, memory, files and threads. */
-export interface Host {
+export interface CheckHost {
   /** One line for stderr: errors, notes, progress. */
   readonly err: (line: string) => void
   /** Replaces the line of progress on a terminal, which cuts it to its width; an empty text removes it. */

@@ -40,41 +40,50 @@ interface SearchRequest {
 type Loose<T> = { readonly [K in keyof T]: T[K] | undefined }
 
 /** Only the settings that were given, so that they can replace those of the scenario. */
-export function givenSettings(settings: Loose<RunSettings>): RunSettings {
+export function pickGivenSettings(settings: Loose<RunSettings>): RunSettings {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined))
 }
 
-const ownOptions = {
+const rejectedOptions = {
   random: ["maxStates"],
   exhaustive: ["runs", "seed", "strategy"],
 } as const satisfies Record<"random" | "exhaustive", readonly (keyof RunSettings)[]>
 
-const spelled = { maxStates: "max-states", runs: "runs", seed: "seed", strategy: "strategy" } as const
+const flagNames = { maxStates: "max-states", runs: "runs", seed: "seed", strategy: "strategy" } as const
 
 /** The settings of a run: those of the command line, then those of the scenario. Options of the other engine are rejected. */
-export function settingsFor(scenario: Scenario, request: CheckOptions): RunSettings {
+export function resolveRunSettings(scenario: Scenario, request: CheckOptions): RunSettings {
   const engine = request.run.engine ?? scenario.run.engine ?? "random"
   const other = engine === "random" ? "exhaustive" : "random"
-  const odd = [
-    ...ownOptions[engine].filter((option) => request.run[option] !== undefined).map((option) => spelled[option]),
+  const conflictingFlag = [
+    ...rejectedOptions[engine].filter((option) => request.run[option] !== undefined).map((option) => flagNames[option]),
     ...(engine === "exhaustive" && request.known !== undefined ? ["known"] : []),
     ...(engine === "exhaustive" && request.shard !== undefined ? ["shard"] : []),
     ...(engine === "random" && request.checkpoint !== undefined ? ["checkpoint"] : []),
     ...(engine === "random" ? searchOptions.filter((option) => isGiven(request.search[option])) : []),
   ][0]
-  if (odd !== undefined) throw new QuorateError("USAGE", `--${odd} is for --engine ${other}, and this run is ${engine}`)
+  if (conflictingFlag !== undefined)
+    throw new QuorateError("USAGE", `--${conflictingFlag} is for --engine ${other}, and this run is ${engine}`)
   const settings = { ...scenario.run, ...request.run, engine }
-  return engine === "random" ? { ...settings, strategy: strategyFor(scenario, settings, request) } : settings
+  return engine === "random" ? { ...settings, strategy: chooseStrategy(scenario, settings, request) } : settings
 }
 
 /** `mixed` generates faults by their budgets. It has no single model whose states could be compared or get stuck. */
-function strategyFor({ model }: Scenario, { strategy }: RunSettings, request: CheckOptions): RunSettings["strategy"] {
-  const odd = request.deadlock ? "deadlock" : request.known && "known"
-  if (odd && request.run.strategy === "mixed")
-    throw new QuorateError("USAGE", `--${odd} needs all runs to use the same cluster; leave out --strategy mixed`)
-  const fits = !odd && !isNone(request.properties) && model.actions.some(({ spends }) => spends !== undefined)
+function chooseStrategy(
+  { model }: Scenario,
+  { strategy }: RunSettings,
+  request: CheckOptions,
+): RunSettings["strategy"] {
+  const conflictingFlag = request.deadlock ? "deadlock" : request.known && "known"
+  if (conflictingFlag && request.run.strategy === "mixed")
+    throw new QuorateError(
+      "USAGE",
+      `--${conflictingFlag} needs all runs to use the same cluster; leave out --strategy mixed`,
+    )
+  const fits =
+    !conflictingFlag && !isNone(request.properties) && model.actions.some(({ spends }) => spends !== undefined)
   if (strategy === undefined) return fits ? "mixed" : "swarm"
-  return strategy === "mixed" && odd ? "swarm" : strategy
+  return strategy === "mixed" && conflictingFlag ? "swarm" : strategy
 }
 
 const searchOptions = ["symmetry", "all", "verify"] as const satisfies readonly (keyof SearchRequest)[]

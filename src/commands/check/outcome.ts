@@ -1,16 +1,16 @@
 import type { KnownStates, Property, Report, RunTally, Verdict, Violation } from "../../engine/index.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
-import type { Host } from "./host.ts"
-import type { MetDefect, Unused } from "./mixed/report.ts"
-import type { Searched } from "./mixed/search.ts"
+import type { CheckHost } from "./host.ts"
+import type { MetDefect, UnusedCheckInput } from "./mixed/report.ts"
+import type { MixedSearchResult } from "./mixed/search.ts"
 import type { JobResult } from "./mixed/work.ts"
 import type { CheckOptions } from "./options.ts"
-import type { SavedIn } from "./saved-search.ts"
-import type { CheckWatch, Stopped } from "./watch.ts"
+import type { CheckpointStatus } from "./saved-search.ts"
+import type { CheckWatch, StopReason } from "./watch.ts"
 
 /** What every way to check a scenario is given. */
-export interface Running {
-  readonly host: Host
+export interface CheckContext {
+  readonly host: CheckHost
   readonly settings: RunSettings
   readonly request: CheckOptions
   readonly watch: CheckWatch
@@ -19,7 +19,7 @@ export interface Running {
 }
 
 /** The result of one engine, before `check` gives its verdict. */
-export interface Outcome {
+export interface EngineResult {
   /** With the configuration in which the violations replay. */
   readonly scenario: Scenario
   /** How that differs from the scenario as it was given, as `--set` takes it. */
@@ -30,10 +30,10 @@ export interface Outcome {
   /** The known bugs that it hit. Absent where it did not look for them. */
   readonly met?: readonly MetDefect[]
   /** Set by the strategy `mixed`. */
-  readonly searched?: Searched
+  readonly searched?: MixedSearchResult
   /** The states of a saved search that random runs are compared with. */
   readonly known?: KnownStates | undefined
-  readonly checkpoint?: SavedIn | undefined
+  readonly checkpoint?: CheckpointStatus | undefined
 }
 
 /** The violations of a report. */
@@ -43,15 +43,15 @@ export function violationsOf(report: Report): readonly Violation[] {
 }
 
 /** A finished check: the scenario, the settings, and the result. */
-export interface Checked extends Outcome {
+export interface CheckResult extends EngineResult {
   readonly settings: RunSettings
   /** The verdict of the report, or `undecided` if the run was stopped too early. */
   readonly verdict: Verdict | "reached"
   /** Whether it looked for a goal, and checked no property. */
   readonly isGoalSearch: boolean
-  readonly stopped: Stopped | undefined
+  readonly stopped: StopReason | undefined
   /** Absent after a violation, in a shard, and where the check has decided nothing. */
-  readonly unused?: Unused | undefined
+  readonly unused?: UnusedCheckInput | undefined
   /** The replaced rules that changed no outcome. With one of them, a check does not pass. */
   readonly idleRules: readonly string[]
   readonly seconds: number

@@ -1,7 +1,7 @@
 import { retrace, type Violation } from "../../engine/index.ts"
 import { replacedRules, withoutRules } from "../../formats/spec/extension.ts"
 import type { System } from "../../formats/spec/system.ts"
-import type { Outcome } from "./outcome.ts"
+import type { EngineResult } from "./outcome.ts"
 
 /** The replaced rules that have returned another result than the original, in any thread. */
 export const rulesThatDiffered = (system: System): readonly string[] =>
@@ -9,7 +9,7 @@ export const rulesThatDiffered = (system: System): readonly string[] =>
 
 /** The replaced rules that changed no outcome in a check, which therefore says nothing about them. */
 export function findIdleRules(
-  { scenario, searched }: Outcome,
+  { scenario, searched }: EngineResult,
   differedInShards: readonly string[] = [],
 ): readonly string[] {
   const { system } = scenario
@@ -20,7 +20,7 @@ export function findIdleRules(
 }
 
 /** Whether the steps of a violation are harmless under the original rules. */
-export function needsReplacedRules({ scenario, properties }: Outcome, violation: Violation): boolean {
+export function needsReplacedRules({ scenario, properties }: EngineResult, violation: Violation): boolean {
   const { system, config } = scenario
   return retrace(withoutRules(system).model(config), properties, violation) === undefined
 }

@@ -1,30 +1,31 @@
 import { isNotice, type Property, type PropertyReport } from "../../engine/index.ts"
-import type { Checked } from "./outcome.ts"
+import type { CheckResult } from "./outcome.ts"
 
-type Judged = Pick<Checked, "scenario" | "properties">
+type CheckScope = Pick<CheckResult, "scenario" | "properties">
 
 /** Whether a verdict, of a check or of a property, gets a tick. */
-export const isFine = (verdict: string): boolean => ["holds", "holds-to-bound", "passed", "reached"].includes(verdict)
+export const isPassingVerdict = (verdict: string): boolean =>
+  ["holds", "holds-to-bound", "passed", "reached"].includes(verdict)
 
 const has = (properties: readonly Property<object>[], name: string): boolean =>
   properties.some((one) => one.name === name)
 
 /** The results of the properties. One that no run has checked gets no tick. */
-export const checkedProperties = ({ report }: Checked): readonly PropertyReport[] =>
+export const listCheckedProperties = ({ report }: CheckResult): readonly PropertyReport[] =>
   report.properties
     .filter(({ kind }) => kind !== "sometimes")
-    .map((one) => (one.runs === 0 && isFine(one.verdict) ? { ...one, verdict: "not-judged" } : one))
+    .map((one) => (one.runs === 0 && isPassingVerdict(one.verdict) ? { ...one, verdict: "not-judged" } : one))
 
-export const goalsOf = ({ report, properties }: Checked): readonly PropertyReport[] =>
+export const goalsOf = ({ report, properties }: CheckResult): readonly PropertyReport[] =>
   report.properties.filter(({ kind, name }) => kind === "sometimes" && !has(properties.filter(isNotice), name))
 
 /** Whether the check has everything that follows from its scenario, and not just some properties that were named. */
-export const judgesAll = ({ scenario: { system, config }, properties }: Judged): boolean =>
+export const checksAllProperties = ({ scenario: { system, config }, properties }: CheckScope): boolean =>
   system.properties(config).every(({ name }) => has(properties, name))
 
 /** The properties and goals that were left out, because the scenario lacks what they need. */
-export function leftOut(checked: Judged): readonly Property<object>[] {
+export function listSkippedProperties(checked: CheckScope): readonly Property<object>[] {
   const { system, config } = checked.scenario
-  const others = judgesAll(checked) ? (system.unpromised?.(config) ?? []) : []
+  const others = checksAllProperties(checked) ? (system.unpromised?.(config) ?? []) : []
   return others.filter((one) => !isNotice(one) && !has(checked.properties, one.name))
 }

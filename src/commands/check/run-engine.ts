@@ -11,32 +11,39 @@ import {
 import { withAllowedLosses } from "../../formats/spec/allowed-losses.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { propertiesFor, watchedScenario } from "./chosen-properties.ts"
-import { neverReached, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
-import type { Host } from "./host.ts"
+import { selectProperties, withNoticeTracking } from "./chosen-properties.ts"
+import { negateGoal, withoutRuledOutGoals, withUnseenNotices } from "./goal.ts"
+import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
-import type { Outcome, Running } from "./outcome.ts"
-import { identityOf, isFormerSearch, knownIn, savedIn, savingIn, withFileName } from "./saved-search.ts"
-import { crewOf } from "./threads/crew.ts"
+import type { CheckContext, EngineResult } from "./outcome.ts"
+import {
+  isFormerSearch,
+  loadKnownStates,
+  newCheckpointWriter,
+  openSavedSearch,
+  resolveSearchIdentity,
+  withFileName,
+} from "./saved-search.ts"
+import { newSearchPool } from "./threads/crew.ts"
 import { referToSystem } from "./threads/jobs.ts"
-import { newRunCrew } from "./threads/run-crew.ts"
+import { newRunPool } from "./threads/run-crew.ts"
 import { bytesLeft } from "./watch.ts"
 
 /** One exhaustive search, or random runs of one strategy, in the scenario's own cluster. `more` are options of those runs. */
-export function runEngine(given: Scenario, running: Running, more: ExploreOptions = {}): Outcome {
-  const { host, settings, request, shards } = running
+export function runEngine(given: Scenario, context: CheckContext, more: ExploreOptions = {}): EngineResult {
+  const { host, settings, request, shards } = context
   const { goal, shard } = request
-  const scenario = watchedScenario(given, settings, request)
+  const scenario = withNoticeTracking(given, settings, request)
   const { model, allowedLosses } = scenario
-  const chosen = goal === undefined ? propertiesFor(scenario, request.properties) : [neverReached(scenario, goal)]
+  const chosen = goal === undefined ? selectProperties(scenario, request.properties) : [negateGoal(scenario, goal)]
   const properties = [
     ...withAllowedLosses(model, chosen, allowedLosses),
     ...(request.deadlock ? [noDeadlockIn(model)] : []),
   ]
-  const known = request.known === undefined ? undefined : knownIn(host, request.known, scenario)
-  const watch = { shouldStop: running.watch.shouldStop, onProgress: running.watch.onProgress }
-  const saving = savingIn(host, request)
-  const crew = newRunCrew(host, request, {
+  const known = request.known === undefined ? undefined : loadKnownStates(host, request.known, scenario)
+  const watch = { shouldStop: context.watch.shouldStop, onProgress: context.watch.onProgress }
+  const saving = newCheckpointWriter(host, request)
+  const crew = newRunPool(host, request, {
     ...referToSystem(given.system),
     config: given.config,
     isWatched: model !== given.model,
@@ -53,18 +60,18 @@ export function runEngine(given: Scenario, running: Running, more: ExploreOption
       : explore(
           model,
           properties,
-          defined<ExploreOptions>({ ...watch, ...more, runs, depth, seed, strategy, crew, shard, tallies }),
+          omitUndefined<ExploreOptions>({ ...watch, ...more, runs, depth, seed, strategy, crew, shard, tallies }),
         )
   const threads = crew?.close() ?? 1
   const proved = request.properties === undefined ? withoutRuledOutGoals(scenario, walked) : walked
-  const isWhole = goal === undefined && running.watch.stopped() === undefined
+  const isWhole = goal === undefined && context.watch.stopped() === undefined
   const report = isWhole ? withUnseenNotices(scenario, properties, proved) : walked
   const workers = report.engine === "random" ? threads : report.workers
   return { scenario, properties, report, workers, known, checkpoint: saving?.result() }
 }
 
 function searchAll(
-  host: Host,
+  host: CheckHost,
   scenario: Scenario,
   properties: readonly Property<object>[],
   { depth, maxStates }: RunSettings,
@@ -78,13 +85,13 @@ function searchAll(
   // Other threads know the properties of the model only.
   const workers = request.goal === undefined ? (search.workers ?? 1) : 1
   const symmetry = search.symmetry === "on"
-  const crew = workers > 1 ? crewOf(host, scenario, workers, { symmetry, verify: verify === true }) : undefined
+  const crew = workers > 1 ? newSearchPool(host, scenario, workers, { symmetry, verify: verify === true }) : undefined
   const searchFrom = (place: Checkpoint | undefined): Report =>
     withFileName(file, () =>
       exhaustive(
         model,
         properties,
-        defined<ExhaustiveOptions>({
+        omitUndefined<ExhaustiveOptions>({
           ...watch,
           depth,
           maxStates,
@@ -94,7 +101,10 @@ function searchAll(
           crew,
           checkpoint: place,
           memoryLeft: (needed) => bytesLeft(host, request, needed),
-          of: identityOf(scenario, place?.load === undefined || file === undefined ? undefined : savedIn(host, file)),
+          of: resolveSearchIdentity(
+            scenario,
+            place?.load === undefined || file === undefined ? undefined : openSavedSearch(host, file),
+          ),
         }),
       ),
     )
@@ -102,15 +112,15 @@ function searchAll(
     return searchFrom(checkpoint)
   } catch (error) {
     const isUnusable = error instanceof QuorateError && error.code === "FILE"
-    if (!isUnusable || file === undefined || !isFormerSearch(savedIn(host, file), scenario)) throw error
+    if (!isUnusable || file === undefined || !isFormerSearch(openSavedSearch(host, file), scenario)) throw error
     host.err(
       `note: ${file}: an earlier version of Quorate saved this search, and the model has changed: it begins again`,
     )
-    return searchFrom(defined<Checkpoint>({ ...(checkpoint as Checkpoint), load: undefined }))
+    return searchFrom(omitUndefined<Checkpoint>({ ...(checkpoint as Checkpoint), load: undefined }))
   }
 }
 
 /** Leaves out options that were not given, so that the defaults of the engine apply. */
-function defined<T extends object>(options: { readonly [K in keyof T]?: T[K] | undefined }): T {
+function omitUndefined<T extends object>(options: { readonly [K in keyof T]?: T[K] | undefined }): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T
 }

@@ -1,31 +1,32 @@
-import { rangeOf } from "../../engine/random/tally.ts"
+import { computeShardRange } from "../../engine/random/tally.ts"
 import { type Scenario, withConfig } from "../../formats/spec/scenario.ts"
-import { counted } from "../../support/text.ts"
-import { propertiesFor } from "./chosen-properties.ts"
-import { neverReached } from "./goal.ts"
-import { planOf, searchBy } from "./mixed/search.ts"
-import type { Outcome, Running } from "./outcome.ts"
-import { newJobCrew } from "./threads/run-crew.ts"
+import { formatCount } from "../../support/text.ts"
+import { selectProperties } from "./chosen-properties.ts"
+import { negateGoal } from "./goal.ts"
+import { createPlan, runSearchPlan } from "./mixed/search.ts"
+import type { CheckContext, EngineResult } from "./outcome.ts"
+import { newJobPool } from "./threads/run-crew.ts"
 
 /** The strategy `mixed`: random runs in random clusters, and sweeps of a few faults. */
-export function runMixed(scenario: Scenario, { host, settings, request, watch, shards }: Running): Outcome {
+export function runMixed(scenario: Scenario, { host, settings, request, watch, shards }: CheckContext): EngineResult {
   const { goal, shard, properties: names, isEndless } = request
-  if (goal !== undefined) neverReached(scenario, goal)
+  if (goal !== undefined) negateGoal(scenario, goal)
   const plan = {
-    ...planOf(scenario, { ...request.run, seed: settings.seed, isEndless }),
-    ...(names !== undefined && { propertyNames: propertiesFor(scenario, names).map(({ name }) => name) }),
+    ...createPlan(scenario, { ...request.run, seed: settings.seed, isEndless }),
+    ...(names !== undefined && { propertyNames: selectProperties(scenario, names).map(({ name }) => name) }),
     ...(goal !== undefined && { goal, knownDefects: [] }),
   }
-  if (shard !== undefined) rangeOf(shard, plan.runs)
+  if (shard !== undefined) computeShardRange(shard, plan.runs)
   host.prepareRuns?.()
-  const crew = newJobCrew(host, request, plan)
-  const searched = searchBy(plan, watch, {
+  const crew = newJobPool(host, request, plan)
+  const searched = runSearchPlan(plan, watch, {
     crew,
     shard,
     results: shards?.results,
     onViolation(property, { runs, broken }) {
       watch.end()
-      const how = broken?.trace === undefined ? `after ${counted(runs, "run")}` : `by the stored trace ${broken.trace}`
+      const how =
+        broken?.trace === undefined ? `after ${formatCount(runs, "run")}` : `by the stored trace ${broken.trace}`
       host.err(`… ${property} is ${goal === undefined ? "violated" : "reached"} ${how}. Shrinking the trace`)
     },
   })

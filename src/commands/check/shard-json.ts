@@ -1,17 +1,17 @@
 import { createHash } from "node:crypto"
 import { endianness } from "node:os"
 import * as z from "zod"
-import { dataText } from "../../engine/data.ts"
+import { toCanonicalJson } from "../../engine/data.ts"
 import type { RunTally } from "../../engine/index.ts"
 import type { Override } from "../../formats/spec/overrides.ts"
 import type { Scenario } from "../../formats/spec/scenario.ts"
 import { scenarioSchema } from "../../formats/spec/scenario-schema.ts"
 import { invariant } from "../../support/errors.ts"
-import type { Searched } from "./mixed/search.ts"
+import type { MixedSearchResult } from "./mixed/search.ts"
 import type { SearchTally } from "./mixed/tally.ts"
 import type { JobResult } from "./mixed/work.ts"
 import type { CheckOptions } from "./options.ts"
-import type { Checked } from "./outcome.ts"
+import type { CheckResult } from "./outcome.ts"
 import { rulesThatDiffered } from "./replaced-rules.ts"
 
 const count = z.int().min(0)
@@ -70,14 +70,14 @@ export const shardSchema = z.object({
 export type ShardJson = z.infer<typeof shardSchema>
 
 /** A hash of data, whatever the order of its keys. */
-export const digestOf = (data: unknown): string =>
-  createHash("sha256").update(dataText(data)).digest("hex").slice(0, 32)
+export const hashData = (data: unknown): string =>
+  createHash("sha256").update(toCanonicalJson(data)).digest("hex").slice(0, 32)
 
 /** Identifies a model with its configuration and properties. Hashes of states are written in the byte order of the machine. */
-export function modelDigest(scenario: Scenario): string {
+export function hashModel(scenario: Scenario): string {
   const { system, config, model, properties, allProperties, variations, knownDefects, allowedLosses } = scenario
   const lists = [model.actions, properties, allProperties].map((list) => list.map(({ name }) => name))
-  return digestOf([
+  return hashData([
     system.name,
     JSON.parse(JSON.stringify([config, variations, knownDefects, allowedLosses, scenario.tracesMaySet])),
     lists,
@@ -93,8 +93,8 @@ export interface ShardOrigin {
 }
 
 /** The field `shard` for a finished check, if it was a shard. */
-export function shardJson(
-  { report, settings, stopped, searched }: Checked,
+export function encodeShard(
+  { report, settings, stopped, searched }: CheckResult,
   {
     shard,
     overrides,
@@ -108,7 +108,7 @@ export function shardJson(
   { scenario, text, version }: ShardOrigin,
 ): ShardJson | undefined {
   if (shard === undefined || report.engine !== "random") return undefined
-  const tally = searched === undefined ? report.tally : tallyOfSearch(searched)
+  const tally = searched === undefined ? report.tally : encodeSearchTally(searched)
   if (tally === undefined) return undefined
   const { states } = tally
   const module = scenario.system.extension?.source
@@ -125,7 +125,7 @@ export function shardJson(
     ...(module && { rulesThatDiffered: rulesThatDiffered(scenario.system) }),
     check: {
       ...(module && { module: module.digest }),
-      model: modelDigest(scenario),
+      model: hashModel(scenario),
       ...settings,
       seed: report.seed,
       property: properties ?? null,
@@ -137,28 +137,28 @@ export function shardJson(
     stopped: stopped ?? null,
     tally: { ...tally, states: states && Buffer.from(states.buffer).toString("base64") },
   }
-  return { ...content, checksum: digestOf(content) }
+  return { ...content, checksum: hashData(content) }
 }
 
-function tallyOfSearch({ tally, states }: Searched) {
+function encodeSearchTally({ tally, states }: MixedSearchResult) {
   const violation = tally.broken?.violation
   const broken = violation === undefined ? null : { property: violation.property, steps: violation.length }
   return { steps: tally.steps, states, broken, search: JSON.parse(JSON.stringify(tally)) as SearchTally }
 }
 
 /** The tally of a shard, as the engine takes it. */
-export function tallyIn({ tally }: ShardJson): RunTally {
+export function decodeRunTally({ tally }: ShardJson): RunTally {
   invariant(!("search" in tally), "all shards have the same strategy")
-  return { ...tally, states: hashesIn(tally.states) }
+  return { ...tally, states: decodeHashes(tally.states) }
 }
 
 /** The same for the strategy `mixed`. */
-export function resultIn({ tally, index }: ShardJson): JobResult {
+export function decodeJobResult({ tally, index }: ShardJson): JobResult {
   invariant("search" in tally, "all shards have the same strategy")
-  return { number: index - 1, tally: tally.search, states: [hashesIn(tally.states)] }
+  return { number: index - 1, tally: tally.search, states: [decodeHashes(tally.states)] }
 }
 
-function hashesIn(text: string | null): BigUint64Array | null {
+function decodeHashes(text: string | null): BigUint64Array | null {
   if (text === null) return null
   const bytes = new Uint8Array(Buffer.from(text, "base64"))
   return new BigUint64Array(bytes.buffer, 0, Math.floor(bytes.length / 8))

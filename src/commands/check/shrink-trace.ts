@@ -1,15 +1,15 @@
 import { retrace, type Violation } from "../../engine/index.ts"
 import type { Trace } from "../../formats/trace/read.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
-import { traceFoundBy } from "../../formats/trace/violation.ts"
+import { createTrace } from "../../formats/trace/violation.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { withoutNeedlessSteps } from "./mixed/blame.ts"
 import { withPromptMessages } from "./mixed/coarser.ts"
-import type { Plan } from "./mixed/plan.ts"
-import { counterexampleOf } from "./mixed/report.ts"
-import { thoroughly, withOwnBudgets } from "./mixed/shrink-cluster.ts"
-import { byEvents, shortLength } from "./mixed/shrink-long.ts"
-import { type Finding, newSubjects } from "./mixed/subjects.ts"
+import type { SearchPlan } from "./mixed/plan.ts"
+import { buildCounterexample } from "./mixed/report.ts"
+import { shrinkSteps, withOwnBudgets } from "./mixed/shrink-cluster.ts"
+import { shortLength, shrinkByEvents } from "./mixed/shrink-long.ts"
+import { newSubjects, type SearchFinding } from "./mixed/subjects.ts"
 
 /** Shrinks a saved trace until it fits a screen, or `shouldStop` ends it. Its rules and its cluster size stay as they are. */
 export function shrinkTrace(
@@ -28,7 +28,7 @@ export function shrinkTrace(
       "USAGE",
       `--shrink: expected a counterexample, but ${file} violates no property. Replay it without --shrink to see what it does`,
     )
-  const plan: Plan = {
+  const plan: SearchPlan = {
     system,
     config,
     propertyNames: [property.name],
@@ -42,12 +42,15 @@ export function shrinkTrace(
     insistsOnGoals: false,
   }
   const subjects = newSubjects(plan)
-  const judging = { subjects, knownDefects: [], shouldStop }
-  let best: Finding = { variation: { drawn: [], corrected: [] }, violation: start }
+  const blameContext = { subjects, knownDefects: [], shouldStop }
+  let best: SearchFinding = { variation: { drawn: [], corrected: [] }, violation: start }
   // Each round of events costs twice as much as the one before, so single steps get their turn in between.
   for (let rounds = 3; !shouldStop(); rounds += 1) {
-    const fewer = withOwnBudgets(subjects, withoutNeedlessSteps(judging, byEvents(plan, judging, best, rounds)))
-    best = thoroughly(judging, withPromptMessages(plan, subjects, fewer))
+    const fewer = withOwnBudgets(
+      subjects,
+      withoutNeedlessSteps(blameContext, shrinkByEvents(plan, blameContext, best, rounds)),
+    )
+    best = shrinkSteps(blameContext, withPromptMessages(plan, subjects, fewer))
     const { length, shortest } = best.violation
     if (shortest === true || length <= shortLength) break
   }
@@ -56,6 +59,6 @@ export function shrinkTrace(
     shrunkFrom: steps.length,
     shrinkingStopped: best.violation.shortest !== true && shouldStop(),
   }
-  const origin = { ...counterexampleOf(plan, subjects, best), system, file: data.scenario }
-  return { data: traceFoundBy({ by: data.found?.by ?? "hand" }, origin, violation), violation }
+  const origin = { ...buildCounterexample(plan, subjects, best), system, file: data.scenario }
+  return { data: createTrace({ by: data.found?.by ?? "hand" }, origin, violation), violation }
 }

@@ -1,20 +1,20 @@
-import { idleRules } from "./mixed/idle-rules.ts"
-import type { Unused } from "./mixed/report.ts"
-import { planOf } from "./mixed/search.ts"
-import { spentBy } from "./mixed/tally.ts"
-import type { Outcome } from "./outcome.ts"
+import { findIdleChoices } from "./mixed/idle-rules.ts"
+import type { UnusedCheckInput } from "./mixed/report.ts"
+import { createPlan } from "./mixed/search.ts"
+import { sumSpentBudgets } from "./mixed/tally.ts"
+import type { EngineResult } from "./outcome.ts"
 
 /** The strategy `mixed` compares its own runs. After any other search, the comparison makes at most so many runs, and repeats an exhaustive search of at most so many states. */
 const limits = { runs: 240, states: 50_000 } as const
 
-export const hasVisitedAll = ({ report }: Outcome): boolean =>
+export const hasVisitedAll = ({ report }: EngineResult): boolean =>
   report.engine === "exhaustive" && report.bounds.length === 0
 
-export function unusedIn(outcome: Outcome, shouldStop: () => boolean): Unused {
+export function findUnusedInput(outcome: EngineResult, shouldStop: () => boolean): UnusedCheckInput {
   const { scenario, report, searched } = outcome
   const { rules = [], budgets = [] } = scenario.chosen ?? {}
   const { distinct } = report.states
-  const spent = searched?.tally.spent ?? spentBy(scenario.model, report.coverage.actions)
+  const spent = searched?.tally.spent ?? sumSpentBudgets(scenario.model, report.coverage.actions)
   const unspent = budgets.filter((name) => !spent[name])
   if (searched !== undefined) {
     const { changedRules, runs } = searched.report
@@ -25,8 +25,8 @@ export function unusedIn(outcome: Outcome, shouldStop: () => boolean): Unused {
   }
   const runs = Math.max(1, Math.min(limits.runs, report.engine === "random" ? report.runs : distinct))
   const seed = report.engine === "random" ? report.seed : undefined
-  const plan = planOf({ ...scenario, variations: [] }, { runs, seed })
-  const idle = idleRules(plan, rules, hasVisitedAll(outcome) && distinct <= limits.states, shouldStop)
+  const plan = createPlan({ ...scenario, variations: [] }, { runs, seed })
+  const idle = findIdleChoices(plan, rules, hasVisitedAll(outcome) && distinct <= limits.states, shouldStop)
   return {
     rules: idle.map(({ id, value }) => `${id}=${value}`),
     comparedRuns: idle.length === 0 ? 0 : runs,

@@ -1,14 +1,14 @@
 import type { Watch } from "../../engine/index.ts"
 import type { RunSettings } from "../../formats/spec/scenario.ts"
-import type { Host } from "./host.ts"
+import type { CheckHost } from "./host.ts"
 import type { CheckOptions } from "./options.ts"
 
 /** Why a check was stopped from outside. */
-export type Stopped = "interrupted" | "time" | "memory"
+export type StopReason = "interrupted" | "time" | "memory"
 
 /** Shows the progress of a check, and stops it at the limits on time and memory, or when the user interrupts it. */
 export interface CheckWatch extends Watch {
-  stopped(): Stopped | undefined
+  stopped(): StopReason | undefined
   /** Removes the line of progress, and returns the seconds so far. */
   end(): number
 }
@@ -19,16 +19,16 @@ export interface ProgressLine {
 }
 
 export function newCheckWatch(
-  host: Host,
+  host: CheckHost,
   { engine = "random" }: RunSettings,
   request: CheckOptions,
   progress: ProgressLine,
 ): CheckWatch {
   const { budget = Number.POSITIVE_INFINITY } = request
   const start = host.now()
-  let stopped: Stopped | undefined
+  let stopped: StopReason | undefined
 
-  function reasonToStop(): Stopped | undefined {
+  function reasonToStop(): StopReason | undefined {
     if (host.isInterrupted()) return "interrupted"
     if (budget < Number.POSITIVE_INFINITY && host.now() - start >= budget) return "time"
     return engine === "exhaustive" || bytesLeft(host, request) > 0 ? undefined : "memory"
@@ -48,7 +48,7 @@ export function newCheckWatch(
   }
 }
 
-export function bytesLeft(host: Host, { maxMemory }: CheckOptions, needed = 0): number {
+export function bytesLeft(host: CheckHost, { maxMemory }: CheckOptions, needed = 0): number {
   const { used, limit } = host.memory(maxMemory, needed)
   return limit - used
 }

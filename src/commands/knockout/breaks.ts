@@ -3,7 +3,7 @@ import type { RunSettings } from "../../formats/spec/scenario.ts"
 import type { ModelWithProperties } from "./rule-change.ts"
 
 /** A violated property, and how many steps it takes. */
-export interface Break {
+export interface ViolationSummary {
   readonly property: string
   readonly length: number
   /** Whether no shorter trace violates it. */
@@ -11,8 +11,8 @@ export interface Break {
 }
 
 /** The result of checking a model for all properties that it violates. */
-export interface Found {
-  readonly breaks: readonly Break[]
+export interface FoundViolations {
+  readonly breaks: readonly ViolationSummary[]
   /** Runs made in the last round, which broke nothing new, and runs planned for it; both 0 after an exhaustive search. */
   readonly runs: number
   readonly runsMax: number
@@ -25,12 +25,12 @@ const usual = { runs: 1_000, depth: 100, seed: 1 } as const
 const shrinking = { extraRuns: 0, shrinkStatesMax: 8_000, certifyStatesMax: 4_000 } as const
 
 /** The properties that a model violates, each with the length of the shortest trace that the engine found. */
-export function breaksOf(
+export function findViolations(
   { model, properties }: ModelWithProperties,
   settings: RunSettings & { readonly healEvery?: number },
   watch: Watch & Pick<ExhaustiveOptions, "memoryLeft">,
-): Found {
-  if (settings.engine !== "exhaustive") return randomBreaks({ model, properties }, settings, watch)
+): FoundViolations {
+  if (settings.engine !== "exhaustive") return findRandomViolations({ model, properties }, settings, watch)
   const { depth, maxStates } = settings
   const { memoryLeft, ...rest } = watch
   const { verdict, violations, bounds } = exhaustive(model, properties, {
@@ -41,11 +41,11 @@ export function breaksOf(
     ...(memoryLeft === undefined ? {} : { memoryLeft }),
   })
   const isCut = verdict === "undecided" || bounds.some(({ bound }) => bound !== "depth")
-  return { breaks: violations.map(breakOf), runs: 0, runsMax: 0, isCut }
+  return { breaks: violations.map(summariseViolation), runs: 0, runsMax: 0, isCut }
 }
 
 /** Runs end at the first violated property, so each further round leaves out the properties that are known to fail. */
-function randomBreaks(
+function findRandomViolations(
   { model, properties }: ModelWithProperties,
   {
     runs = usual.runs,
@@ -55,9 +55,9 @@ function randomBreaks(
     healEvery,
   }: RunSettings & { readonly healEvery?: number },
   watch: Watch,
-): Found {
+): FoundViolations {
   const strategy = given === "mixed" ? "events" : given
-  const breaks: Break[] = []
+  const breaks: ViolationSummary[] = []
   let isStopped = false
   const shouldStop = (): boolean => {
     isStopped ||= watch.shouldStop()
@@ -76,12 +76,12 @@ function randomBreaks(
       ...(healEvery === undefined ? {} : { healEvery }),
     })
     if (report.violation === undefined) return { breaks, runs: report.runs, runsMax: runs, isCut: isStopped }
-    breaks.push(breakOf(report.violation))
+    breaks.push(summariseViolation(report.violation))
     if (isStopped) return { breaks, runs: 0, runsMax: runs, isCut: true }
   }
 }
 
-const breakOf = ({ property, length, shortest }: Violation): Break => ({
+const summariseViolation = ({ property, length, shortest }: Violation): ViolationSummary => ({
   property,
   length,
   shortest: shortest === true,

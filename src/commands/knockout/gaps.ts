@@ -1,9 +1,9 @@
 import type { Property } from "../../engine/index.ts"
-import type { Knockout } from "./knockout.ts"
-import { breaksNothing, type KnockoutRow } from "./row.ts"
+import type { KnockoutResult } from "./knockout.ts"
+import { type KnockoutRow, violatesNothing } from "./row.ts"
 
 /** The properties that no change violates, alone or together, and the changes that violate nothing without an explanation. */
-export function gapsOf({ properties, rows, unchanged }: Knockout): {
+export function findGaps({ properties, rows, unchanged }: KnockoutResult): {
   readonly properties: readonly Property<object>[]
   readonly changes: readonly KnockoutRow[]
 } {
@@ -11,6 +11,6 @@ export function gapsOf({ properties, rows, unchanged }: Knockout): {
   const names = new Set(all.map(({ property }) => property))
   return {
     properties: properties.filter(({ name }) => !names.has(name)),
-    changes: rows.filter((row) => breaksNothing(row) && row.together.length === 0 && row.why === null),
+    changes: rows.filter((row) => violatesNothing(row) && row.together.length === 0 && row.why === null),
   }
 }

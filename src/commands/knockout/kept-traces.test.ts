@@ -5,7 +5,7 @@ import { systems } from "../../../properties/systems.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { fileIn, quorate, toyRoot } from "../../../test/toy-io.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { readKeptTraces } from "./kept-traces.ts"
+import { readMutantTraces } from "./kept-traces.ts"
 
 /** The changed rules of a trace with `kafka.fetchAfterDeletion=applied`, as the model was before that choice existed. */
 function changedRulesOf(property: string, ...sets: readonly string[]) {
@@ -17,7 +17,7 @@ function changedRulesOf(property: string, ...sets: readonly string[]) {
   )
   expect(quorate(packageRoot, [...words, ...all], {}, undefined, systems).code).toBe(1)
   fileIn(root, "traces/old.yaml", readFileSync(join(written, `${property}.yaml`), "utf8"))
-  return readKeptTraces(root, systems).map(({ set }) => set)
+  return readMutantTraces(root, systems).map(({ set }) => set)
 }
 
 test("a later choice is not a changed rule if the trace violates its property with the current value too", () => {

@@ -1,17 +1,17 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
-import { withWholes } from "../../engine/index.ts"
+import { withParentProperties } from "../../engine/index.ts"
 import { type RuleChoice, ruleChoicesIn } from "../../formats/spec/choices.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
-import { laterChoices } from "../../formats/trace/later-choices.ts"
+import { listLaterChoices } from "../../formats/trace/later-choices.ts"
 import { readTrace, type Trace } from "../../formats/trace/read.ts"
 import { partAt } from "../../support/validate.ts"
-import type { Break } from "./breaks.ts"
-import { modelWith, withCurrentValues } from "./rule-change.ts"
+import type { ViolationSummary } from "./breaks.ts"
+import { buildChangedModel, withCurrentValues } from "./rule-change.ts"
 
 /** A trace of `traces/` that violates its property because of rules that are not the current ones. */
-export interface KeptTrace extends Break {
+export interface MutantTrace extends ViolationSummary {
   /** Its path within the package. */
   readonly file: string
   readonly system: System
@@ -24,7 +24,7 @@ export interface KeptTrace extends Break {
  * Replays the traces of mutants and published bugs in `traces/`. In each, one changed rule, or several together, violate a
  * property of a small scenario.
  */
-export function readKeptTraces(root: string, systems: readonly System[]): readonly KeptTrace[] {
+export function readMutantTraces(root: string, systems: readonly System[]): readonly MutantTrace[] {
   const folder = join(root, "traces")
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: "utf8" }) : []
   return files
@@ -33,10 +33,10 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
     .toSorted()
     .flatMap((file) => {
       const written = readTrace(join(folder, file), systems, [], root)
-      const hasChanges = Object.keys(changedRules(written.system, written.config)).length > 0
+      const hasChanges = Object.keys(findChangedRules(written.system, written.config)).length > 0
       if (!hasChanges || judgeTrace(written).kind !== "violated") return []
       const { property, data, system, config } = withoutLaterChoices(written)
-      const set = changedRules(system, config)
+      const set = findChangedRules(system, config)
       if (Object.keys(set).length === 0) return []
       const length = data.steps.length
       return [
@@ -58,7 +58,7 @@ export function readKeptTraces(root: string, systems: readonly System[]): readon
  * their current value, so that they count as changed rules only if the trace needs them.
  */
 function withoutLaterChoices(trace: Trace): Trace {
-  const later = laterChoices(trace.system).filter(
+  const later = listLaterChoices(trace.system).filter(
     ({ path, values, before }) => before !== values[0] && partAt(trace.config, path) === before,
   )
   if (later.length === 0) return trace
@@ -68,14 +68,14 @@ function withoutLaterChoices(trace: Trace): Trace {
 /** The trace with the current values of some choices, if all its steps still run and violate its property. */
 function withCurrent(trace: Trace, rules: readonly RuleChoice[]): Trace | undefined {
   const config = withCurrentValues(trace.system, trace.config, rules)
-  const built = modelWith(trace.system, config, null)
-  const property = withWholes(built?.properties ?? []).find(({ name }) => name === trace.property.name)
+  const built = buildChangedModel(trace.system, config, null)
+  const property = withParentProperties(built?.properties ?? []).find(({ name }) => name === trace.property.name)
   if (built === undefined || property === undefined) return undefined
   const changed = { ...trace, config, model: built.model, property }
   return judgeTrace(changed).kind === "violated" ? changed : undefined
 }
 
-function changedRules(system: System, config: unknown): Readonly<Record<string, string>> {
+function findChangedRules(system: System, config: unknown): Readonly<Record<string, string>> {
   const changed = ruleChoicesIn(system, config).filter(({ path, values }) => partAt(config, path) !== values[0])
   return Object.fromEntries(changed.map(({ id, path }) => [id, String(partAt(config, path))]))
 }

@@ -1,17 +1,17 @@
 import type { Property } from "../../engine/index.ts"
-import type { Rule } from "../../formats/spec/rules.ts"
+import type { SpecRule } from "../../formats/spec/rules.ts"
 import type { RunSettings, Scenario } from "../../formats/spec/scenario.ts"
 import type { System } from "../../formats/spec/system.ts"
-import { breaksOf, type Found } from "./breaks.ts"
-import { type KeptTrace, readKeptTraces } from "./kept-traces.ts"
-import { type BrokenProperty, breaksNothing, type KnockoutRow, type SearchWatch } from "./row.ts"
-import { modelWith, type RuleChange, ruleChanges } from "./rule-change.ts"
-import { inSmallScenarios } from "./small-scenarios.ts"
+import { type FoundViolations, findViolations } from "./breaks.ts"
+import { type MutantTrace, readMutantTraces } from "./kept-traces.ts"
+import { type KnockoutRow, type KnockoutViolation, type SearchWatch, violatesNothing } from "./row.ts"
+import { buildChangedModel, listRuleChanges, type RuleChange } from "./rule-change.ts"
+import { trySmallScenarios } from "./small-scenarios.ts"
 
 /** Which rule protects which property. */
-export interface Knockout {
+export interface KnockoutResult {
   /** The properties that the scenario violates without any change. The rest leaves them out. */
-  readonly unchanged: Found
+  readonly unchanged: FoundViolations
   readonly properties: readonly Property<object>[]
   readonly rows: readonly KnockoutRow[]
 }
@@ -20,7 +20,7 @@ export interface KnockoutOptions {
   /** The folder that `traces/` is in. */
   readonly root: string
   readonly settings: RunSettings
-  readonly rules: readonly Rule[]
+  readonly rules: readonly SpecRule[]
   /** Makes the watch of the next search. All searches left share the remaining time, except the part kept for later. */
   readonly watch: (searchesLeft: number, kept: number) => SearchWatch
   /** Called when the result of a change is known. */
@@ -31,59 +31,63 @@ export interface KnockoutOptions {
 const reserve = 0.25
 
 /** Changes each rule of a scenario to each of its other values, one at a time, and finds the properties that this violates. */
-export function knockout(scenario: Scenario, systems: readonly System[], options: KnockoutOptions): Knockout {
+export function knockout(scenario: Scenario, systems: readonly System[], options: KnockoutOptions): KnockoutResult {
   const { system, config } = scenario
-  const keptTraces = readKeptTraces(options.root, systems)
-  const changes = ruleChanges(system, config)
+  const mutantTraces = readMutantTraces(options.root, systems)
+  const changes = listRuleChanges(system, config)
   const judged = new Set(scenario.properties.map(({ name }) => name))
   const properties = system.properties(config).filter(({ name, kind }) => kind !== "sometimes" && judged.has(name))
   const names = new Set(properties.map(({ name }) => name))
   const share = (left: number) => options.watch(left, reserve)
-  const unchanged = breaksOf({ model: scenario.model, properties }, options.settings, share(changes.length + 1))
+  const unchanged = findViolations({ model: scenario.model, properties }, options.settings, share(changes.length + 1))
   for (const { property } of unchanged.breaks) names.delete(property)
 
   // Changes without a kept trace come first: if time runs out, the traces still tell something about the others.
-  const isInTrace = ({ rule, value }: RuleChange): boolean => keptTraces.some(({ set }) => set[rule.id] === value)
+  const isInTrace = ({ rule, value }: RuleChange): boolean => mutantTraces.some(({ set }) => set[rule.id] === value)
   const order = [...changes.filter((change) => !isInTrace(change)), ...changes.filter(isInTrace)]
   const known = new Map(
     order.map((change, index) => {
-      const row = resultOf(change, scenario, names, keptTraces, options, share(order.length - index))
+      const row = testChange(change, scenario, names, mutantTraces, options, share(order.length - index))
       options.onRow?.(row)
       return [change, row] as const
     }),
   )
   const rows = changes.flatMap((change) => known.get(change) ?? [])
-  const unnoticed = rows.filter((row) => breaksNothing(row) && row.why === null)
+  const unnoticed = rows.filter((row) => violatesNothing(row) && row.why === null)
   return {
     unchanged,
     properties,
     rows: rows.map((row) => {
       if (!unnoticed.includes(row)) return row
       const watch = options.watch(unnoticed.length - unnoticed.indexOf(row), 0)
-      const found = inSmallScenarios(row, keptTraces, names, system, watch)
+      const found = trySmallScenarios(row, mutantTraces, names, system, watch)
       if (found.broken.length > 0) options.onRow?.(found)
       return found
     }),
   }
 }
 
-function resultOf(
+function testChange(
   change: RuleChange,
   { system, config }: Scenario,
   names: ReadonlySet<string>,
-  keptTraces: readonly KeptTrace[],
+  mutantTraces: readonly MutantTrace[],
   { settings, rules }: KnockoutOptions,
   watch: SearchWatch,
 ): KnockoutRow {
   const { id } = change.rule
-  const ofChange = keptTraces.filter(({ set }) => set[id] === change.value)
+  const ofChange = mutantTraces.filter(({ set }) => set[id] === change.value)
   const alone = ofChange.filter(({ set, property }) => Object.keys(set).length === 1 && names.has(property))
-  const built = modelWith(system, config, change)
+  const built = buildChangedModel(system, config, change)
   const here =
     built === undefined || watch.shouldStop()
       ? null
-      : breaksOf({ ...built, properties: built.properties.filter(({ name }) => names.has(name)) }, settings, watch)
-  const all: readonly BrokenProperty[] = [
+      : findViolations(
+          { ...built, properties: built.properties.filter(({ name }) => names.has(name)) },
+          settings,
+          watch,
+        )
+  const all: readonly KnockoutViolation[] = [
     ...(here?.breaks ?? []).map((one) => ({ ...one, by: "here", file: null }) as const),
     ...alone.map(
       ({ property, length, shortest, file }) => ({ property, length, shortest, by: "trace", file }) as const,
@@ -94,7 +98,7 @@ function resultOf(
     change,
     here,
     isPossible: built !== undefined,
-    broken: bestOfEach(all),
+    broken: pickBestPerProperty(all),
     together: ofChange.filter(({ set, property }) => Object.keys(set).length > 1 && names.has(property)),
     small: { tried: 0, of: 0 },
     why: why?.unnoticed?.[change.value] ?? null,
@@ -102,8 +106,8 @@ function resultOf(
 }
 
 /** For each property, the trace found in the scenario itself, or else the shortest one. */
-function bestOfEach(all: readonly BrokenProperty[]): readonly BrokenProperty[] {
-  const best = new Map<string, BrokenProperty>()
+function pickBestPerProperty(all: readonly KnockoutViolation[]): readonly KnockoutViolation[] {
+  const best = new Map<string, KnockoutViolation>()
   for (const one of all) {
     const known = best.get(one.property)
     if (known === undefined || (known.by !== "here" && one.length < known.length)) best.set(one.property, one)

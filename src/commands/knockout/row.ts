@@ -1,10 +1,10 @@
 import type { ExhaustiveOptions, Watch } from "../../engine/index.ts"
-import type { Break, Found } from "./breaks.ts"
-import type { KeptTrace } from "./kept-traces.ts"
+import type { FoundViolations, ViolationSummary } from "./breaks.ts"
+import type { MutantTrace } from "./kept-traces.ts"
 import type { RuleChange } from "./rule-change.ts"
 
 /** A property that a changed rule violates, and where that was found. */
-export interface BrokenProperty extends Break {
+export interface KnockoutViolation extends ViolationSummary {
   /** In the scenario itself (`here`), by replaying a kept trace (`trace`), or in runs of a trace's small scenario (`runs`). */
   readonly by: "here" | "trace" | "runs"
   /** The trace, unless it was found in the scenario itself. */
@@ -15,20 +15,20 @@ export interface BrokenProperty extends Break {
 export interface KnockoutRow {
   readonly change: RuleChange
   /** What was found in the scenario itself; null if it was not searched, or cannot be built with the change. */
-  readonly here: Found | null
+  readonly here: FoundViolations | null
   readonly isPossible: boolean
   /** The properties that the change violates, each with its best trace: one from the scenario itself if there is any. */
-  readonly broken: readonly BrokenProperty[]
+  readonly broken: readonly KnockoutViolation[]
   /** How many of the small scenarios were tried. They are tried if neither the scenario nor a trace violates a property. */
   readonly small: { readonly tried: number; readonly of: number }
   /** Traces in which this change violates a property together with others. */
-  readonly together: readonly KeptTrace[]
+  readonly together: readonly MutantTrace[]
   /** Why no property notices the change, from the rule's entry; null if the entry does not say. */
   readonly why: string | null
 }
 
 /** Whether the scenario can be built with the change, and no violated property is known. */
-export const breaksNothing = ({ broken, isPossible }: KnockoutRow): boolean => broken.length === 0 && isPossible
+export const violatesNothing = ({ broken, isPossible }: KnockoutRow): boolean => broken.length === 0 && isPossible
 
 /** What stops a search, and hears of its progress. */
 export type SearchWatch = Watch & Pick<ExhaustiveOptions, "memoryLeft">

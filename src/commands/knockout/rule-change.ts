@@ -1,6 +1,6 @@
 import type { Model, Property } from "../../engine/index.ts"
 import { type RuleChoice, ruleChoicesIn } from "../../formats/spec/choices.ts"
-import { override } from "../../formats/spec/overrides.ts"
+import { applyOverrides } from "../../formats/spec/overrides.ts"
 import type { System } from "../../formats/spec/system.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { partAt } from "../../support/validate.ts"
@@ -14,10 +14,10 @@ export interface RuleChange {
 }
 
 /** A change as an argument of `--set`. */
-export const changeText = ({ rule, value }: RuleChange): string => `${rule.id}=${value}`
+export const formatRuleChange = ({ rule, value }: RuleChange): string => `${rule.id}=${value}`
 
 /** Every rule of a configuration with each of its other values, one change at a time. */
-export const ruleChanges = (system: System, config: unknown): readonly RuleChange[] =>
+export const listRuleChanges = (system: System, config: unknown): readonly RuleChange[] =>
   ruleChoicesIn(system, config).flatMap((rule) => {
     const instead = String(partAt(config, rule.path))
     return rule.values.filter((value) => value !== instead).map((value) => ({ rule, value, instead }))
@@ -25,7 +25,7 @@ export const ruleChanges = (system: System, config: unknown): readonly RuleChang
 
 /** A configuration in which these rules have their current values. */
 export const withCurrentValues = (system: System, config: unknown, rules: readonly RuleChoice[]): unknown =>
-  override(
+  applyOverrides(
     system,
     config,
     rules.map(({ id, path, values }) => ({ text: `${id}=${values[0]}`, path, value: values[0] })),
@@ -38,11 +38,17 @@ export interface ModelWithProperties {
 }
 
 /** The model of a configuration with one rule changed, or as it is for null; undefined if it cannot be built. */
-export function modelWith(system: System, config: unknown, change: RuleChange | null): ModelWithProperties | undefined {
+export function buildChangedModel(
+  system: System,
+  config: unknown,
+  change: RuleChange | null,
+): ModelWithProperties | undefined {
   try {
     const { rule, value = "" } = change ?? {}
     const changed =
-      rule === undefined ? config : override(system, config, [{ text: `${rule.id}=${value}`, path: rule.path, value }])
+      rule === undefined
+        ? config
+        : applyOverrides(system, config, [{ text: `${rule.id}=${value}`, path: rule.path, value }])
     const properties = system.properties(changed).filter(({ kind }) => kind !== "sometimes")
     return { model: system.model(changed), properties }
   } catch (error) {

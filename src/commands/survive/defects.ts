@@ -1,18 +1,18 @@
 import { join } from "node:path"
 import { findReleaseProfile } from "../../driver/release.ts"
 import { readEntriesWith } from "../../formats/spec/bugs.ts"
-import { type Defect, defectOf, defectsIn } from "../../formats/spec/defects.ts"
-import type { Need } from "../../formats/spec/impact.ts"
+import { type CatalogueBug, listBugsInRelease, toCatalogueBug } from "../../formats/spec/defects.ts"
+import type { BugPrecondition } from "../../formats/spec/impact.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import type { Understood } from "./interpret/understand.ts"
 
 /** The known bugs in a cluster's Kafka version that can lose acknowledged records with its settings, or all those of an ensemble's ZooKeeper version. */
 export interface ReleaseDefects {
   readonly release: string
-  readonly defects: readonly Pick<Defect, "id" | "says" | "isPredicted">[]
+  readonly defects: readonly Pick<CatalogueBug, "id" | "says" | "isPredicted">[]
 }
 
-let losing: readonly Defect[] | undefined
+let losing: readonly CatalogueBug[] | undefined
 
 /** Null if the release is not known. */
 export function releaseDefectsOf({
@@ -20,30 +20,34 @@ export function releaseDefectsOf({
   layout: { metadata, profiles, topics },
 }: Understood): ReleaseDefects | null {
   if (release === undefined || profiles?.kafka === undefined) return null
-  losing ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(defectOf)
+  losing ??= readEntriesWith(/^harm: records$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
   const named = metadata.kind === "kraft" ? findReleaseProfile("kraft", profiles.kafka) : undefined
-  const has: Readonly<Record<Need, boolean>> = {
+  const has: Readonly<Record<BugPrecondition, boolean>> = {
     zookeeper: metadata.kind === "zookeeper",
     elr: typeof named === "object" && named.profile.choices["kraft.eligibleLeaderReplicas"]?.is !== "off",
     followers: topics.some(({ replicationFactor }) => replicationFactor > 1),
     "min-isr": topics.some(({ minInsyncReplicas }) => minInsyncReplicas > 1),
   }
-  const defects = defectsIn(losing, { product: "kafka", version: release, mode: metadata.kind })
+  const defects = listBugsInRelease(losing, { product: "kafka", version: release, mode: metadata.kind })
     .filter(({ needs = [] }) => needs.every((need) => has[need]))
     .map(briefly)
   return { release, defects }
 }
 
-let ofZooKeeper: readonly Defect[] | undefined
+let ofZooKeeper: readonly CatalogueBug[] | undefined
 
 /** The known bugs of a ZooKeeper release, worst first. An image tag such as `3.8` has the last patch of its series. */
-export function zooKeeperDefects(release: string): readonly Defect[] {
-  ofZooKeeper ??= readEntriesWith(/^system: zookeeper$/m, join(packageRoot, "spec/bugs")).map(defectOf)
-  return defectsIn(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
+export function zooKeeperDefects(release: string): readonly CatalogueBug[] {
+  ofZooKeeper ??= readEntriesWith(/^system: zookeeper$/m, join(packageRoot, "spec/bugs")).map(toCatalogueBug)
+  return listBugsInRelease(ofZooKeeper, { product: "zookeeper", version: release.replace(/^\d+\.\d+$/, "$&.99") })
 }
 
 /** Null if the release is not known. */
 export const ensembleDefectsOf = ({ release }: Understood): ReleaseDefects | null =>
   release === undefined ? null : { release, defects: zooKeeperDefects(release).map(briefly) }
 
-const briefly = ({ id, says, isPredicted }: Defect): ReleaseDefects["defects"][number] => ({ id, says, isPredicted })
+const briefly = ({ id, says, isPredicted }: CatalogueBug): ReleaseDefects["defects"][number] => ({
+  id,
+  says,
+  isPredicted,
+})

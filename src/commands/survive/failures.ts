@@ -1,5 +1,5 @@
-import { groupedBy } from "../../support/collections.ts"
-import { counted } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { formatCount } from "../../support/text.ts"
 import {
   brokersOf,
   hasDistinctSeats,
@@ -58,7 +58,7 @@ export const returnWithoutDisk = (server: Server): Incident => ({
 
 /** So many processes of one kind fail one after another. */
 export const someFail = (kind: Server["kind"], count: number): Failure => ({
-  says: counted(count, kindNames[kind]),
+  says: formatCount(count, kindNames[kind]),
   cases: (scope) => choicesOf(scope, kind, count).map((servers) => servers.map(failureOf)),
 })
 
@@ -80,10 +80,10 @@ const rackIncident = (does: RackFault, rack: string, servers: readonly Server[])
 
 /** So many racks, one after another. */
 export const someRacks = (does: RackFault, count: number): Failure => ({
-  says: `${counted(count, "rack")}${does === "fail" ? "" : " cut off"}`,
+  says: `${formatCount(count, "rack")}${does === "fail" ? "" : " cut off"}`,
   cases({ layout, replicas, down }) {
     const racks = [...racksOf(layout)].filter(([, servers]) => servers.some((one) => !down.includes(one)))
-    const pools = groupedBy(racks, ([rack, servers]) =>
+    const pools = groupBy(racks, ([rack, servers]) =>
       replicas.some((replica) => replica.rack === rack)
         ? `of ${rack}`
         : `${brokersOf({ servers }).length} ${rackTraitsOf(layout, servers)}`,
@@ -102,7 +102,7 @@ export const thisRack = (does: RackFault, rack: string, servers: readonly Server
 
 /** Brokers run, but no client reaches them. */
 export const brokersWithoutClients = (count: number): Failure => ({
-  says: `${counted(count, "broker")} cut off from clients`,
+  says: `${formatCount(count, "broker")} cut off from clients`,
   cases: (scope) =>
     choicesOf(scope, "broker", count).map((servers) =>
       servers.map((server) => ({
@@ -115,7 +115,7 @@ export const brokersWithoutClients = (count: number): Failure => ({
 
 /** Servers fail, and then come back together with empty disks. Both moments count. */
 export const disksFail = (count: number): Failure => ({
-  says: counted(count, "disk"),
+  says: formatCount(count, "disk"),
   cases: (scope) =>
     choicesOf(scope, mainKindOf(scope.layout), count).flatMap((servers) => {
       const says = `${servers.map(nameOf).join(" and ")} ${servers.length === 1 ? "comes" : "come"} back with an empty disk`
@@ -175,11 +175,11 @@ function poolsOf({ layout, replicas, down, placement }: Scope, kind: Server["kin
     metadata.kind === "zookeeper" && kind === "zookeeper" && (hasDistinctSeats(layout) || seat === metadata.servers)
   const isSmall = votersOf(layout).length <= votersByRackMax
   const rackOf = ({ seat, rack }: Server): string | undefined => (isSmall && seat !== undefined ? rack : "")
-  const others = groupedBy(
+  const others = groupBy(
     running.filter((one) => !replicas.includes(one)),
     (one) => (isUnique(one) ? one : `${one.kind} ${traitsOf(one)} ${rackOf(one)}`),
   )
-  const copies = groupedBy(
+  const copies = groupBy(
     replicas.filter((one) => running.includes(one)),
     (one) => (placement ? firstLike(placement, one) : one),
   )
@@ -199,7 +199,7 @@ function choicesOf(scope: Scope, kind: Server["kind"], count: number): readonly 
   const orders = selections(poolsOf(scope, kind), count).flatMap((servers) =>
     ranks.map((rank) => servers.toSorted((a, b) => rank(a) - rank(b))),
   )
-  return [...groupedBy(orders, (servers) => servers.map(nameOf).join()).values()].map(([first]) => first)
+  return [...groupBy(orders, (servers) => servers.map(nameOf).join()).values()].map(([first]) => first)
 }
 
 /**

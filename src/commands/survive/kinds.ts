@@ -1,4 +1,4 @@
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import type { TopicSettings } from "./cluster.ts"
 import type { Topic } from "./layout.ts"
 
@@ -10,7 +10,7 @@ export interface Kind {
 
 /** Sorts topics by their settings. The kind with the most topics comes first. */
 export const kindsOf = (topics: readonly Topic[]): readonly Kind[] =>
-  [...groupedBy(topics, (one) => `${one.replicationFactor} ${one.minInsyncReplicas} ${one.uncleanElection}`).values()]
+  [...groupBy(topics, (one) => `${one.replicationFactor} ${one.minInsyncReplicas} ${one.uncleanElection}`).values()]
     .map((ofKind) => {
       const [{ replicationFactor, minInsyncReplicas, uncleanElection }] = ofKind
       return { settings: { replicationFactor, minInsyncReplicas, uncleanElection }, topics: ofKind }

@@ -1,7 +1,7 @@
 import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
-import { dotted } from "../../support/problem.ts"
-import { check } from "../../support/validate.ts"
+import { formatPath } from "../../support/problem.ts"
+import { validateData } from "../../support/validate.ts"
 import type { Given } from "./interpret/given.ts"
 
 /** The cluster to check, and the failures it must survive. Without `files` and `texts`, the default cluster is used. */
@@ -62,9 +62,9 @@ export function checkOptions(options: SurviveOptions, more: z.ZodRawShape = {}):
     require: names,
     ...more,
   })
-  const checked = check(schema.partial(), options)
+  const checked = validateData(schema.partial(), options)
   if (!checked.ok) {
-    const lines = checked.mistakes.map(({ path, says }) => `survive: ${dotted(path) || "options"}: ${says}`)
+    const lines = checked.mistakes.map(({ path, says }) => `survive: ${formatPath(path) || "options"}: ${says}`)
     throw new QuorateError("USAGE", lines.join("\n"))
   }
   // An empty list is probably a pattern that matched nothing. The answer would be about another cluster.

@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../../support/collections.ts"
+import { cached, groupBy } from "../../support/collections.ts"
 import { invariant } from "../../support/errors.ts"
 import { modelledMost, type TopicSettings } from "./cluster.ts"
 import type { ObservedPartition } from "./files/setting.ts"
@@ -121,7 +121,7 @@ function shapesIn(layout: Layout, named: readonly Server[]): ShapeOf {
  */
 function possibleCopies(layout: Layout, count: number, shapeOf: ShapeOf): readonly (readonly Copy[])[] {
   const all = brokersOf(layout).map((broker): Copy => ({ broker, state: broker.isDown ? "behind" : "inSync" }))
-  const racks = groupedBy(all, ({ broker }) => broker.rack)
+  const racks = groupBy(all, ({ broker }) => broker.rack)
   // Racks of one shape may still differ in their brokers, so the key includes these brokers.
   const contents = new Map<Copy, string>()
   for (const copies of racks.values()) {
@@ -138,7 +138,7 @@ function possibleCopies(layout: Layout, count: number, shapeOf: ShapeOf): readon
     )
   }
   const distinct = (placements: readonly (readonly Copy[])[], keyOf: ShapeOf): readonly (readonly Copy[])[] =>
-    [...groupedBy(placements, keyOf).values()].map(([first]) => first)
+    [...groupBy(placements, keyOf).values()].map(([first]) => first)
   const numbers = [...new Set(contents.values())]
   const keyOf: ShapeOf = (copies) => shapeOf(copies) + copies.map((one) => numbers.indexOf(contents.get(one) ?? ""))
   let found: readonly (readonly Copy[])[] = [[]]

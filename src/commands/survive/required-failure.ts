@@ -1,5 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
-import { list, suggestion } from "../../support/nearest.ts"
+import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
 import {
   both,
   brokersWithoutClients,
@@ -40,7 +40,7 @@ export function failureIn(layout: Layout, requires: string): Failure {
     const failure = byName({ layout, lacking }, text) ?? byNumber({ layout, lacking }, text)
     if (failure !== undefined) return failure
     const says = `expected a failure, such as "any broker" or "broker 3"`
-    throw new QuorateError("USAGE", `--require ${requires}: ${says}${suggestion(amountIn(text).thing, things)}`)
+    throw new QuorateError("USAGE", `--require ${requires}: ${says}${formatSuggestion(amountIn(text).thing, things)}`)
   })
   return failures.reduce((before, after) => both(requires, before, after))
 }
@@ -93,7 +93,7 @@ function byName(asking: Asking, text: string): Failure | undefined {
     const serverOf = (id: string): Server => {
       const server = servers.find((one) => one.id === Number(id))
       if (server !== undefined) return server
-      const valid = list(servers.map((one) => String(one.id)))
+      const valid = joinTruncated(servers.map((one) => String(one.id)))
       throw asking.lacking(`expected the id of a ${kindNames[kind]}, found ${id}; valid: ${valid}`)
     }
     return theseFail(ids.split(/\D+/).map(serverOf))
@@ -103,7 +103,7 @@ function byName(asking: Asking, text: string): Failure | undefined {
   const racks = knownRacks(asking)
   const servers = racks.get(rack)
   if (servers !== undefined) return thisRack(cutOff === undefined ? "fail" : "cutOff", rack, servers)
-  throw asking.lacking(`expected the name of a rack, found ${rack}${suggestion(rack, racks.keys())}`)
+  throw asking.lacking(`expected the name of a rack, found ${rack}${formatSuggestion(rack, racks.keys())}`)
 }
 
 const numbers = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]

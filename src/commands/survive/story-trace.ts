@@ -1,7 +1,7 @@
 import { findBuiltInSystem } from "../../driver/release.ts"
-import { enabledAmong } from "../../engine/walk.ts"
+import { takeEnabledSteps } from "../../engine/walk.ts"
 import { propertiesByName } from "../../formats/spec/system.ts"
-import { baselineFor } from "../../formats/trace/baseline.ts"
+import { chooseBaseline } from "../../formats/trace/baseline.ts"
 import { judgeTrace } from "../../formats/trace/judge.ts"
 import type { TraceData } from "../../formats/trace/trace.ts"
 import type { Chapter, Retraced } from "./runs/chapter.ts"
@@ -29,8 +29,8 @@ export function storyTrace(story: readonly Chapter[], ending: Ending): TraceData
   const properties = propertiesByName(system, config)
   // A record may prove lost only when its partition has a leader again.
   const all = ending === "records" ? [...run.steps, ...run.healing] : run.steps
-  const steps = enabledAmong(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
-  const shared = { model: system.name, baseline: baselineFor(system.name, config), config, steps }
+  const steps = takeEnabledSteps(model, all).map(({ action, choice }) => ({ action, choice })) as TraceData["steps"]
+  const shared = { model: system.name, baseline: chooseBaseline(system.name, config), config, steps }
   for (const property of endings[ending].flatMap((name) => properties.filter((one) => one.name === name))) {
     const data = { ...shared, property: property.name, says: summary(story, run) }
     const judgement = judgeTrace({ data, system, config, model, property, file: "", notes: [], overrides: [] })

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
-import { printable } from "../../support/printable.ts"
+import { escapeControlCharacters } from "../../support/printable.ts"
 import { ensembleSurvivalOf } from "./ensemble/survival.ts"
 import { readInputs } from "./files/read-inputs.ts"
 import type { Described } from "./files/setting.ts"
@@ -61,7 +61,9 @@ export function withPrintableErrors<T>(work: () => T): T {
 
 export function throwPrintable(error: unknown): never {
   if (!(error instanceof QuorateError)) throw error
-  throw new QuorateError(error.code, error.message.split("\n").map(printable).join("\n"), { cause: error })
+  throw new QuorateError(error.code, error.message.split("\n").map(escapeControlCharacters).join("\n"), {
+    cause: error,
+  })
 }
 
 /** A result for each cluster of the input. There is at least one. */
@@ -88,7 +90,7 @@ export function answersTo(
 const requiredOf = ({ name, layout }: Understood, clusters: number, texts: readonly string[]): Question["requires"] =>
   texts.map((text) => {
     try {
-      return [printable(text), failureIn(layout, text)]
+      return [escapeControlCharacters(text), failureIn(layout, text)]
     } catch (error) {
       if (!(error instanceof NotInCluster) || clusters === 1) throw error
       throw new QuorateError("USAGE", `cluster ${name}: ${error.message}. To check one cluster, add --cluster NAME`)

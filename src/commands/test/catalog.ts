@@ -4,7 +4,7 @@ import type { Rule } from "../../oracle/strict/core/rule.ts"
 import { kafkaModel } from "../../oracle/strict/kafka/index.ts"
 import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import type { ServerUrl } from "../../wire/url.ts"
 import { kafkaLiveProperties } from "./concurrent/kafka/properties.ts"
 import { concurrency, type LiveProperties, rulesIn } from "./concurrent/properties.ts"
@@ -45,7 +45,10 @@ export function rulesOf(systems: readonly LiveSystem[], features?: readonly stri
   const names = new Set(rows.map(({ name }) => name))
   const unknown = features?.find((name) => !names.has(name))
   if (unknown !== undefined)
-    throw new QuorateError("USAGE", `expected a feature, found ${unknown || "nothing"}${suggestion(unknown, names)}`)
+    throw new QuorateError(
+      "USAGE",
+      `expected a feature, found ${unknown || "nothing"}${formatSuggestion(unknown, names)}`,
+    )
   return rows
     .filter(({ name }) => features?.includes(name) ?? true)
     .flatMap(({ system, name, rules }) => Object.values(rules).map((rule) => ({ system, feature: name, ...rule })))

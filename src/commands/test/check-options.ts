@@ -1,8 +1,8 @@
 import * as z from "zod"
 import { seedRange } from "../../engine/check-options.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { dotted } from "../../support/problem.ts"
-import { check } from "../../support/validate.ts"
+import { formatPath } from "../../support/problem.ts"
+import { validateData } from "../../support/validate.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { caseSchema, idSchema } from "./files/schemas.ts"
 import { most, type TestOptions } from "./options.ts"
@@ -35,8 +35,8 @@ export function checkOptions(url: string, options: TestOptions): void {
     shouldStop: callback,
     onProgress: callback,
   } satisfies Record<keyof TestOptions, z.ZodType>
-  const checked = check(z.strictObject(shape).partial(), options)
+  const checked = validateData(z.strictObject(shape).partial(), options)
   if (checked.ok) return
-  const lines = checked.mistakes.map(({ path, says }) => `testServer: ${dotted(path) || "options"}: ${says}`)
+  const lines = checked.mistakes.map(({ path, says }) => `testServer: ${formatPath(path) || "options"}: ${says}`)
   throw new QuorateError("USAGE", lines.join("\n"))
 }

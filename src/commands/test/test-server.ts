@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import type { StrictModel } from "../../oracle/strict/core/feature.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { readAccess } from "../../wire/client-properties/read-access.ts"
 import type { Address } from "../../wire/dial.ts"
 import { parseUrl } from "../../wire/url.ts"
@@ -107,6 +107,6 @@ function chosenFeatures({ features }: StrictModel, names: readonly string[] | un
   const all = [...features.map(({ name }) => name), concurrency]
   for (const name of names ?? [])
     if (!all.includes(name))
-      throw new QuorateError("USAGE", `expected a feature, found ${name}${suggestion(name, all)}`)
+      throw new QuorateError("USAGE", `expected a feature, found ${name}${formatSuggestion(name, all)}`)
   return names ?? all
 }

@@ -1,25 +1,25 @@
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { kafkaVectors } from "./kafka.ts"
-import type { Vector, VectorOptions } from "./vector.ts"
-import { zooKeeperVectors } from "./zookeeper.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { generateKafkaVectors } from "./kafka.ts"
+import type { TestVector, VectorOptions } from "./vector.ts"
+import { generateZooKeeperVectors } from "./zookeeper.ts"
 
-const makers: Readonly<Record<string, (options: VectorOptions) => Iterable<Vector>>> = {
-  kafka: kafkaVectors,
-  zookeeper: zooKeeperVectors,
+const generators: Readonly<Record<string, (options: VectorOptions) => Iterable<TestVector>>> = {
+  kafka: generateKafkaVectors,
+  zookeeper: generateZooKeeperVectors,
 }
 
 /** The systems that have test vectors. */
-export const vectorSystems = Object.keys(makers)
+export const vectorSystems = Object.keys(generators)
 
 /**
  * Test vectors: a header, and then requests in their order, each with all responses that a correct system can give. The same
  * seed gives the same vectors.
  */
-export function* testVectors(system: string, options: VectorOptions): Iterable<object> {
-  const make = Object.hasOwn(makers, system) ? makers[system] : undefined
+export function* generateVectors(system: string, options: VectorOptions): Iterable<object> {
+  const make = Object.hasOwn(generators, system) ? generators[system] : undefined
   if (make === undefined)
-    throw new QuorateError("USAGE", `expected a system, found ${system}${suggestion(system, vectorSystems)}`)
+    throw new QuorateError("USAGE", `expected a system, found ${system}${formatSuggestion(system, vectorSystems)}`)
   yield { format: "quorate-vectors/1", system, seed: options.seed }
   yield* make(options)
 }

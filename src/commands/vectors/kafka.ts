@@ -9,14 +9,14 @@ import { resend } from "../../oracle/strict/kafka/producers/resending.ts"
 import { type Writer, writeNext } from "../../oracle/strict/kafka/producers/sequences.ts"
 import { newRecords, partitionAt } from "../../oracle/strict/kafka/state.ts"
 import { invariant } from "../../support/errors.ts"
-import type { RequestVector, Vector, VectorOptions } from "./vector.ts"
+import type { RequestVector, TestVector, VectorOptions } from "./vector.ts"
 import { newRandom } from "./vector.ts"
 
 /**
  * Requests to two empty partitions, one after another, with the responses of the strict model. Records are sent with acks=all, so
  * restarts lose none, and every request has exactly one right response.
  */
-export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> {
+export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<TestVector> {
   const random = newRandom(seed)
   const state = resultOf(kafkaModel.begin({ brokers: 3, versions: {}, levels: {} }))
   const producer = { name: "p", producerId: "0", epoch: 0, firstEpoch: 0, written: new Map() }
@@ -25,8 +25,8 @@ export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> 
     const partition = partitionAt(state, random.below(2))
     invariant(partition !== undefined, "vectors delete no topic")
     const process = 1 + random.below(2)
-    const vectorsOf = (request: Steps<unknown>): readonly Vector[] =>
-      [...imagine(request)].map((one) => vectorOf(process, one))
+    const vectorsOf = (request: Steps<unknown>): readonly TestVector[] =>
+      [...imagine(request)].map((one) => toVector(process, one))
     // A record is named after its step.
     state.records = step - 1
     const drawn = random.below(20)
@@ -42,7 +42,7 @@ export function* kafkaVectors({ seed, steps }: VectorOptions): Iterable<Vector> 
 }
 
 /** Vectors have only the fields that the usual clients show. The idempotent producer is process 0. */
-function vectorOf(process: number, { exchange: { f, request }, answer }: Imagined): RequestVector {
+function toVector(process: number, { exchange: { f, request }, answer }: Imagined): RequestVector {
   const partition = `vectors-${request.partition}`
   if (f === "fetch")
     return {

@@ -1,13 +1,13 @@
 type Fields = Readonly<Record<string, unknown>>
 
 /** A response to a request. It is right if it has all these fields with these values. */
-export type Answer = Fields & { readonly type: "ok" | "fail" }
+export type VectorResponse = Fields & { readonly type: "ok" | "fail" }
 
 /** A request of a client, with every response that a correct system can give. */
 export interface RequestVector extends Fields {
   readonly process: number
   readonly f: string
-  readonly allowed: readonly Answer[]
+  readonly allowed: readonly VectorResponse[]
 }
 
 /** Something that happens to a server. The next request is sent once the system serves again. */
@@ -16,7 +16,7 @@ export interface FaultVector {
   readonly of: "leader" | "follower"
 }
 
-export type Vector = RequestVector | FaultVector
+export type TestVector = RequestVector | FaultVector
 
 export interface VectorOptions {
   readonly seed: number
@@ -25,13 +25,13 @@ export interface VectorOptions {
 }
 
 /** Random numbers that depend on the seed alone. */
-export interface Random {
+export interface SeededRandom {
   /** A whole number from 0 to `limit`, which is not included. */
   below(limit: number): number
 }
 
 /** The generator mulberry32, which is quick, and good enough to generate requests. */
-export function newRandom(seed: number): Random {
+export function newRandom(seed: number): SeededRandom {
   let state = seed | 0
   return {
     below(limit) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { historyOf, judgeHistory } from "../../index.ts"
-import { testVectors, vectorSystems } from "./index.ts"
-import type { Answer, RequestVector, Vector } from "./vector.ts"
+import { generateVectors, vectorSystems } from "./index.ts"
+import type { RequestVector, TestVector, VectorResponse } from "./vector.ts"
 
 type Event = Readonly<Record<string, unknown>>
 
@@ -9,9 +9,9 @@ type Event = Readonly<Record<string, unknown>>
 function historyFrom(
   system: string,
   seed: number,
-  choose: (vector: RequestVector, at: number) => Answer,
+  choose: (vector: RequestVector, at: number) => VectorResponse,
 ): readonly Event[] {
-  const [, ...vectors] = [...testVectors(system, { seed, steps: 60 })] as unknown as readonly Vector[]
+  const [, ...vectors] = [...generateVectors(system, { seed, steps: 60 })] as unknown as readonly TestVector[]
   const config = system === "zookeeper" ? { nodes: [] } : {}
   const events = vectors.flatMap((vector, at): readonly Event[] => {
     if ("fault" in vector) return [{ type: "note", ...vector }]
@@ -27,8 +27,8 @@ function historyFrom(
 
 const seeds = [1, 2, 3, 4, 5]
 const verdict = (events: readonly Event[]) => judgeHistory(historyOf(events)).verdict
-const first = ({ allowed }: RequestVector): Answer => allowed[0] as Answer
-const last = ({ allowed }: RequestVector): Answer => allowed.at(-1) as Answer
+const first = ({ allowed }: RequestVector): VectorResponse => allowed[0] as VectorResponse
+const last = ({ allowed }: RequestVector): VectorResponse => allowed.at(-1) as VectorResponse
 
 test.each(vectorSystems)("%s: the judge of histories allows the answers that the vectors allow", (system) => {
   for (const seed of seeds) {
@@ -39,8 +39,8 @@ test.each(vectorSystems)("%s: the judge of histories allows the answers that the
 })
 
 /** Another answer than all that are allowed. */
-function wrong({ allowed }: RequestVector): Answer {
-  const [answer] = allowed as readonly [Answer]
+function wrong({ allowed }: RequestVector): VectorResponse {
+  const [answer] = allowed as readonly [VectorResponse]
   if (typeof answer.offset === "number") return { ...answer, offset: answer.offset + 1 }
   if (typeof answer.version === "number") return { ...answer, version: answer.version + 7 }
   return answer
@@ -48,7 +48,7 @@ function wrong({ allowed }: RequestVector): Answer {
 
 test.each(vectorSystems)("%s: the judge refuses other answers", (system) => {
   for (const seed of seeds) {
-    const vectors = [...testVectors(system, { seed, steps: 60 })].slice(1) as unknown as readonly Vector[]
+    const vectors = [...generateVectors(system, { seed, steps: 60 })].slice(1) as unknown as readonly TestVector[]
     const at = vectors.findLastIndex((vector) => "allowed" in vector && wrong(vector) !== vector.allowed[0])
     expect(verdict(historyFrom(system, seed, (vector, index) => (index === at ? wrong(vector) : last(vector))))).toBe(
       "violated",
@@ -57,9 +57,9 @@ test.each(vectorSystems)("%s: the judge refuses other answers", (system) => {
 })
 
 test.each(vectorSystems)("%s: most requests have one right answer, and a seed gives the same vectors", (system) => {
-  const vectors = [...testVectors(system, { seed: 1, steps: 400 })]
-  expect([...testVectors(system, { seed: 1, steps: 400 })]).toEqual(vectors)
-  expect([...testVectors(system, { seed: 2, steps: 400 })].slice(1)).not.toEqual(vectors.slice(1))
+  const vectors = [...generateVectors(system, { seed: 1, steps: 400 })]
+  expect([...generateVectors(system, { seed: 1, steps: 400 })]).toEqual(vectors)
+  expect([...generateVectors(system, { seed: 2, steps: 400 })].slice(1)).not.toEqual(vectors.slice(1))
   const requests = vectors.filter((vector) => "allowed" in vector) as unknown as readonly RequestVector[]
   expect(requests.filter(({ allowed }) => allowed.length === 1).length / requests.length).toBeGreaterThan(0.9)
 })

@@ -1,10 +1,10 @@
 import { parentOf } from "../../model/zookeeper/data/tree.ts"
-import type { Random } from "./vector.ts"
+import type { SeededRandom } from "./vector.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
 /** Generates a read or a write of one of some paths. */
-export function drawRequest(random: Random, paths: readonly string[], watches: boolean, value: string): Fields {
+export function drawRequest(random: SeededRandom, paths: readonly string[], watches: boolean, value: string): Fields {
   const path = paths[random.below(paths.length)] as string
   const watch = watches && random.below(2) === 0 ? { watch: true } : {}
   const drawn = random.below(20)
@@ -17,7 +17,7 @@ export function drawRequest(random: Random, paths: readonly string[], watches: b
   return { f: "multi", operations: [drawWrite(random, path, value), drawWrite(random, other, value)] }
 }
 
-function drawWrite(random: Random, path: string, value: string): Fields {
+function drawWrite(random: SeededRandom, path: string, value: string): Fields {
   const drawn = random.below(10)
   if (drawn < 3) return { f: "create", path, value }
   if (drawn < 5) return { f: "delete", path }

@@ -1,4 +1,4 @@
-import { dataText } from "../../engine/data.ts"
+import { toCanonicalJson } from "../../engine/data.ts"
 import type { Steps } from "../../oracle/strict/core/exchange.ts"
 import { type Imagined, imagine, resultOf } from "../../oracle/strict/core/imagine.ts"
 import type { Fields } from "../../oracle/strict/core/pattern.ts"
@@ -8,7 +8,7 @@ import { read, sync } from "../../oracle/strict/zookeeper/reads.ts"
 import { sessionOf } from "../../oracle/strict/zookeeper/sessions.ts"
 import type { State } from "../../oracle/strict/zookeeper/state.ts"
 import { write } from "../../oracle/strict/zookeeper/writes.ts"
-import type { Answer, Vector, VectorOptions } from "./vector.ts"
+import type { TestVector, VectorOptions, VectorResponse } from "./vector.ts"
 import { newRandom } from "./vector.ts"
 import { drawRequest } from "./zookeeper-requests.ts"
 
@@ -20,7 +20,7 @@ const offer = { servers: 3, create2: true, getChildren2: false, setWatches: fals
  * Requests of two sessions to an empty tree, one after another, with the responses of the strict model. A read can show an old
  * state, but none from before what its session has certainly seen. So some requests have several right responses.
  */
-export function* zooKeeperVectors({ seed, steps }: VectorOptions): Iterable<Vector> {
+export function* generateZooKeeperVectors({ seed, steps }: VectorOptions): Iterable<TestVector> {
   const random = newRandom(seed)
   const state = resultOf(zooKeeperModel.begin(offer))
   for (const client of clients) resultOf(sessionOf(state, client))
@@ -33,7 +33,7 @@ export function* zooKeeperVectors({ seed, steps }: VectorOptions): Iterable<Vect
     const request = drawRequest(random, paths, false, `v${step}`) as unknown as Operation
     // The model goes on with the first answer, which is the oldest, so it allows later answers whichever one a server gave.
     for (const imagined of imagine(perform(state, process, request)))
-      yield { process, ...request, allowed: answersIn(imagined) }
+      yield { process, ...request, allowed: listAllowedResponses(imagined) }
   }
 }
 
@@ -52,11 +52,11 @@ function* perform(state: State, client: number, operation: Operation): Steps {
 }
 
 /** Vectors have only the fields that the usual clients show. */
-function answersIn({ exchange, allowed }: Imagined): readonly Answer[] {
+function listAllowedResponses({ exchange, allowed }: Imagined): readonly VectorResponse[] {
   const shown = exchange.f === "children" ? ["children"] : ["value", "exists", "version"]
-  const answerOf = (fields: Fields): Answer =>
+  const toResponse = (fields: Fields): VectorResponse =>
     fields.error === undefined
       ? { type: "ok", ...Object.fromEntries(Object.entries(fields).filter(([name]) => shown.includes(name))) }
       : { type: "fail", error: fields.error }
-  return [...new Map(allowed.map(answerOf).map((answer) => [dataText(answer), answer])).values()]
+  return [...new Map(allowed.map(toResponse).map((response) => [toCanonicalJson(response), response])).values()]
 }

@@ -1,5 +1,5 @@
 import type { Action } from "../../engine/model.ts"
-import { stepsOf } from "../../engine/walk.ts"
+import { listSteps } from "../../engine/walk.ts"
 import { linkName } from "../../model/network/state.ts"
 import { commit } from "../../model/zookeeper/atomic/broadcast.ts"
 import { electLeader, followerJoins, followerLeaves, leaderStepsDown } from "../../model/zookeeper/atomic/election.ts"
@@ -106,7 +106,7 @@ export class EnsembleDriver {
   settle(): void {
     const { state } = this
     const step = (action: Action<ZooKeeperState>): boolean => {
-      const found = [...stepsOf(action, state)].find(({ choice }) => action.guard(state, choice))
+      const found = [...listSteps(action, state)].find(({ choice }) => action.guard(state, choice))
       if (found) action.effect(state, found.choice)
       return found !== undefined
     }

@@ -2,8 +2,8 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { type Events, type OpenRun, openRun, randomEvents } from "../../../test/open-run.ts"
 import { isThorough } from "../../../test/thorough.ts"
-import { frozen, sameData } from "../../engine/data.ts"
-import { changed } from "../../engine/draft/index.ts"
+import { deepFreeze, sameData } from "../../engine/data.ts"
+import { applyEffect } from "../../engine/draft/index.ts"
 import { findFirstKept } from "../../model/broker/replica/sparse-log.ts"
 import { servedActions } from "../../model/served/cluster.ts"
 import { transactionIndexOf } from "../../model/served/transaction-index.ts"
@@ -67,7 +67,7 @@ test("a step in place gives the same state as on a draft", () =>
     for (const action of open.actions.values()) {
       const { effect } = action
       action.effect = (state, choice) => {
-        const expected = changed(frozen(copy(state)), (draft) => effect(draft, choice))
+        const expected = applyEffect(deepFreeze(copy(state)), (draft) => effect(draft, choice))
         effect(state, choice)
         expect(sameData(copy(state), copy(expected)), action.name).toBe(true)
       }

@@ -1,5 +1,5 @@
 import { ruleChoices } from "../../formats/spec/choices.ts"
-import { override } from "../../formats/spec/overrides.ts"
+import { applyOverrides } from "../../formats/spec/overrides.ts"
 import type { CompactionConfig } from "../../model/compaction/config.ts"
 import type { GroupsConfig } from "../../model/groups/config.ts"
 import { consumerBehaviour } from "../../model/groups/consumer/behaviour.ts"
@@ -7,7 +7,7 @@ import type { KraftClusterConfig } from "../../model/kraft/config.ts"
 import { splitWords } from "../../model/schedule.ts"
 import { createServedRules, type ServedRules } from "../../model/served/cluster.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { findBuiltInSystem, findReleaseProfile } from "../release.ts"
 
 /** The models whose rules a served cluster runs. */
@@ -66,7 +66,7 @@ export function resolveServedRules(
     if (!valid.includes(key))
       throw new QuorateError(
         "USAGE",
-        `expected a broker setting or a rule, found ${key}${suggestion(key, [...otherKeys, ...valid])}`,
+        `expected a broker setting or a rule, found ${key}${formatSuggestion(key, [...otherKeys, ...valid])}`,
       )
   }
   if (set.get("kraft.checkQuorum") === "evenAlone")
@@ -83,7 +83,7 @@ export function resolveServedRules(
       .filter(([id]) => own.includes(id) && !withoutEffect.has(id))
       .map(([id, value]) => ({ text: `${id}=${value}`, path: id.split("."), value }))
     return {
-      config: override(findBuiltInSystem(name), findBuiltInSystem(name).config.parse(start), changes),
+      config: applyOverrides(findBuiltInSystem(name), findBuiltInSystem(name).config.parse(start), changes),
       version: found?.profile.version,
     }
   }

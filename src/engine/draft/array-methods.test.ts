@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { frozen } from "../data.ts"
-import { changed } from "./index.ts"
+import { deepFreeze } from "../data.ts"
+import { applyEffect } from "./index.ts"
 
 type Item = { n: number }
 
@@ -29,15 +29,15 @@ test("the methods of a draft do what those of an array do", () => {
   const check = fc.property(fc.array(fc.tuple(fc.constantFrom(...calls), number, number)), (all) => {
     const run = (items: Item[]) => all.map(([call, a, b]) => call(items, a, b))
     const plain = [0, 1, 2, 3].map((n) => ({ n }))
-    const after = changed(frozen(structuredClone(plain)), (draft) => expect(run(draft)).toEqual(run(plain)))
+    const after = applyEffect(deepFreeze(structuredClone(plain)), (draft) => expect(run(draft)).toEqual(run(plain)))
     expect(after).toEqual(plain)
   })
   fc.assert(check, { seed: 1, numRuns: 1_000 })
 })
 
 test("methods that change nothing keep the same array", () => {
-  const before = frozen([1, 2, 3])
-  const after = changed(before, (draft) => {
+  const before = deepFreeze([1, 2, 3])
+  const after = applyEffect(before, (draft) => {
     expect([draft.includes(2), draft.includes(2, 2), draft.splice(1, 0)]).toEqual([true, false, []])
     expect([draft.map(String), draft.filter((n) => n > 2)]).toEqual([["1", "2", "3"], [3]])
   })

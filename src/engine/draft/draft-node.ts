@@ -1,32 +1,32 @@
 /** A record or an array, by name or index. */
-export type Parts = Record<PropertyKey, unknown>
+export type DraftParts = Record<PropertyKey, unknown>
 
 /** One call of `changed`. */
-export interface Scope {
+export interface DraftScope {
   /** Whether its drafts can still be used. */
   isOpen: boolean
 }
 
 /** Fails where the effect has ended. */
-export function checkOpen({ isOpen }: Scope): void {
+export function checkOpen({ isOpen }: DraftScope): void {
   if (!isOpen) throw new TypeError("a draft was kept and used later; use it only within the effect")
 }
 
 /** A search through so many drafts is quicker than a map. */
 const listedMax = 16
 
-function copyOf(base: Parts): Parts {
-  if (Array.isArray(base)) return [...base] as unknown as Parts
+function shallowCopy(base: DraftParts): DraftParts {
+  if (Array.isArray(base)) return [...base] as unknown as DraftParts
   return { ...base }
 }
 
 /** The data behind a draft: a record or an array, and its changes. `declare` spares each node a second initialiser. */
 export class DraftNode {
-  declare readonly scope: Scope
-  declare readonly base: Parts
+  declare readonly scope: DraftScope
+  declare readonly base: DraftParts
   declare readonly parent: DraftNode | null
   /** The present contents: `base`, or a copy of it. An array is copied as soon as one of its items becomes a draft. */
-  declare latest: Parts
+  declare latest: DraftParts
   declare isModified: boolean
   declare isFinished: boolean
   /** For a record: the drafts of its parts, as a linked list. The drafts of an array's items are in `latest`. */
@@ -41,11 +41,11 @@ export class DraftNode {
   /** The proxy that the effect sees, once it was needed. */
   declare proxy: object | null
 
-  constructor(scope: Scope, base: object, parent: DraftNode | null) {
+  constructor(scope: DraftScope, base: object, parent: DraftNode | null) {
     this.scope = scope
-    this.base = base as Parts
+    this.base = base as DraftParts
     this.parent = parent
-    this.latest = base as Parts
+    this.latest = base as DraftParts
     this.isModified = false
     this.isFinished = false
     this.lastPart = null
@@ -85,13 +85,13 @@ export class DraftNode {
   }
 
   /** The contents to write to. */
-  writable(): Parts {
-    if (this.latest === this.base) this.latest = copyOf(this.base)
+  writable(): DraftParts {
+    if (this.latest === this.base) this.latest = shallowCopy(this.base)
     return this.latest
   }
 
   /** The contents to write to, after marking this node and all that contain it as changed. */
-  modify(): Parts {
+  modify(): DraftParts {
     for (let one: DraftNode | null = this; one !== null && !one.isModified; one = one.parent) one.isModified = true
     return this.writable()
   }
@@ -109,7 +109,7 @@ export class DraftNode {
  * Backs an object that is not one of our drafts but represents a value, such as a record over rows: gives the value
  * before the effect and the value after it.
  */
-export interface StandIn {
+export interface DraftStandIn {
   valueBefore(): object
   valueAfter(): unknown
 }
@@ -118,8 +118,8 @@ export interface StandIn {
 export const backingKey: unique symbol = Symbol("behind")
 
 /** What backs a draft or a stand-in. Undefined for all other objects. */
-export const backingOf = (value: object): DraftNode | StandIn | undefined =>
-  (value as { readonly [backingKey]?: DraftNode | StandIn })[backingKey]
+export const backingOf = (value: object): DraftNode | DraftStandIn | undefined =>
+  (value as { readonly [backingKey]?: DraftNode | DraftStandIn })[backingKey]
 
 /** The node of a draft. Undefined for all other objects. */
 export function draftNodeOf(value: object): DraftNode | undefined {

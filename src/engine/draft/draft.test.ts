@@ -2,8 +2,8 @@ import fc from "fast-check"
 import { Immer, current as immersCurrent, original as immersOriginal, isDraft } from "immer"
 import { describe, expect, test } from "vitest"
 import { runs } from "../../../test/thorough.ts"
-import { frozen } from "../data.ts"
-import { changed, current, original } from "./index.ts"
+import { deepFreeze } from "../data.ts"
+import { applyEffect, current, original } from "./index.ts"
 
 type Box = Record<string, unknown>
 
@@ -77,8 +77,8 @@ function apply(root: Box, { path, what, to, value }: Change): void {
 describe("a draft", () => {
   test("gives the same result as immer's produce, and keeps the same objects", () => {
     const check = fc.property(changes, fc.boolean(), (all, isFrozen) => {
-      const before = isFrozen ? frozen(base()) : base()
-      const ours = changed(before, (draft) => {
+      const before = isFrozen ? deepFreeze(base()) : base()
+      const ours = applyEffect(before, (draft) => {
         for (const change of all) apply(draft as Box, change)
       })
       const theirs = new Immer({ autoFreeze: isFrozen }).produce(before, (draft) => {
@@ -96,9 +96,9 @@ describe("a draft", () => {
 
   test("shows its value before and now, by our functions and by those of immer", () => {
     const check = fc.property(changes, (all) => {
-      const before = frozen(base())
+      const before = deepFreeze(base())
       const seen: unknown[] = []
-      const after = changed(before, (draft) => {
+      const after = applyEffect(before, (draft) => {
         for (const change of all) apply(draft as Box, change)
         seen.push(current(draft), immersCurrent(draft), original(draft), immersOriginal(draft))
       })
@@ -108,9 +108,9 @@ describe("a draft", () => {
   })
 
   test("changes only one of two parts that are the same object", () => {
-    const tree = frozen({ nodes: { a: 1 } })
-    const before = frozen({ snapshot: tree, tree, list: [tree, tree] })
-    const after = changed(before, (draft) => {
+    const tree = deepFreeze({ nodes: { a: 1 } })
+    const before = deepFreeze({ snapshot: tree, tree, list: [tree, tree] })
+    const after = applyEffect(before, (draft) => {
       draft.tree.nodes.a = 2
       const second = draft.list[1]
       if (second) second.nodes.a = 3
@@ -124,7 +124,7 @@ describe("a draft", () => {
   })
 
   test("that is assigned to a second place is the same object in both", () => {
-    const after = changed(frozen({ a: { n: 0 }, b: null as { n: number } | null }), (draft) => {
+    const after = applyEffect(deepFreeze({ a: { n: 0 }, b: null as { n: number } | null }), (draft) => {
       draft.b = draft.a
       draft.a.n = 1
     })
@@ -132,8 +132,8 @@ describe("a draft", () => {
   })
 
   test("shows parts without changes as the same objects", () => {
-    const before = frozen(base())
-    changed(before, (draft) => {
+    const before = deepFreeze(base())
+    applyEffect(before, (draft) => {
       draft.brokers[1].epoch = 7
       expect(original(draft.brokers[1])).toBe(before.brokers[1])
       expect(current(draft.brokers[2])).toBe(before.brokers[2])
@@ -144,7 +144,7 @@ describe("a draft", () => {
   })
 
   test("drops the changes of a part that gets its old value back", () => {
-    const after = changed(frozen(base()), (draft) => {
+    const after = applyEffect(deepFreeze(base()), (draft) => {
       draft.brokers[1].epoch = 7
       draft.brokers[1] = original(draft.brokers[1])
     })
@@ -160,12 +160,12 @@ describe("a draft", () => {
       for (const part of Object.values(parts)) part.n *= 2
       return parts
     }
-    expect(changed(frozen(many()), effect)).toEqual(effect(many()))
+    expect(applyEffect(deepFreeze(many()), effect)).toEqual(effect(many()))
   })
 
   test("cannot be used after the effect", () => {
     let kept: { count: number } | undefined
-    changed(base(), (draft) => {
+    applyEffect(base(), (draft) => {
       kept = draft
     })
     expect(() => kept?.count).toThrow("a draft was kept and used later")

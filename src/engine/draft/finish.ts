@@ -1,11 +1,11 @@
-import { frozen, isObject } from "../data.ts"
-import { backingOf, DraftNode, type Parts } from "./draft-node.ts"
+import { deepFreeze, isObject } from "../data.ts"
+import { backingOf, DraftNode, type DraftParts } from "./draft-node.ts"
 
 /** To check so many levels of a frozen value again is quicker than to remember that they were checked. */
 const levelsChecked = 4
 
 /** The frozen value of a draft after the effect. Without changes, this is the original object. */
-export function finish(node: DraftNode): Parts {
+export function finish(node: DraftNode): DraftParts {
   if (!node.isModified) return node.base
   const copy = node.writable()
   if (node.isFinished) return copy
@@ -20,7 +20,7 @@ export function finish(node: DraftNode): Parts {
 }
 
 /** `old` was in the same place before the effect. Parts that the value shares with it need no work. */
-function finishPart(parts: Parts, name: PropertyKey, value: unknown, old: unknown): void {
+function finishPart(parts: DraftParts, name: PropertyKey, value: unknown, old: unknown): void {
   if (value === old || !isObject(value)) return
   const finished = finishValue(value, old)
   if (finished !== value) parts[name] = finished
@@ -35,24 +35,24 @@ export function finishValue(value: object, old: unknown): unknown {
     return isObject(after) ? finishValue(after, old) : after
   }
   if (!Object.isFrozen(value)) {
-    finishParts(value as Parts, old)
+    finishParts(value as DraftParts, old)
     return Object.freeze(value)
   }
-  freezeParts(value as Parts, old, levelsChecked)
+  freezeParts(value as DraftParts, old, levelsChecked)
   return value
 }
 
-const partOf = (old: unknown, name: PropertyKey): unknown => (isObject(old) ? (old as Parts)[name] : undefined)
+const partOf = (old: unknown, name: PropertyKey): unknown => (isObject(old) ? (old as DraftParts)[name] : undefined)
 const itemOf = (old: unknown, index: number): unknown => (Array.isArray(old) && index < old.length ? old[index] : null)
 
-function finishParts(parts: Parts, old: unknown): void {
+function finishParts(parts: DraftParts, old: unknown): void {
   if (Array.isArray(parts))
     for (let index = 0; index < parts.length; index += 1) finishPart(parts, index, parts[index], itemOf(old, index))
   else for (const name in parts) if (isObject(parts[name])) finishPart(parts, name, parts[name], partOf(old, name))
 }
 
 /** The author of a model may have frozen an object without its parts. */
-function freezeParts(parts: Parts, old: unknown, levels: number): void {
+function freezeParts(parts: DraftParts, old: unknown, levels: number): void {
   if (Array.isArray(parts))
     for (let index = 0; index < parts.length; index += 1) freezePart(parts[index], itemOf(old, index), levels)
   else for (const name in parts) if (isObject(parts[name])) freezePart(parts[name], partOf(old, name), levels)
@@ -60,6 +60,6 @@ function freezeParts(parts: Parts, old: unknown, levels: number): void {
 
 function freezePart(value: unknown, old: unknown, levels: number): void {
   if (value === old || !isObject(value)) return
-  if (levels > 1 && Object.isFrozen(value)) freezeParts(value as Parts, old, levels - 1)
-  else frozen(value)
+  if (levels > 1 && Object.isFrozen(value)) freezeParts(value as DraftParts, old, levels - 1)
+  else deepFreeze(value)
 }

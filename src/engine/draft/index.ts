@@ -10,7 +10,7 @@ export { current, original } from "./snapshots.ts"
  * stay the same objects, and new ones are frozen. It is faster than immer for the many small changes of a search, which
  * touch little of a large state.
  */
-export function changed<T extends object>(base: T, effect: (draft: Draft<T>) => void): T {
+export function applyEffect<T extends object>(base: T, effect: (draft: Draft<T>) => void): T {
   const scope = { isOpen: true }
   const node = new DraftNode(scope, base, null)
   effect(draftOf(node) as Draft<T>)

@@ -1,7 +1,7 @@
 import { isObject } from "../data.ts"
 import { newArrayMethods } from "./array-methods.ts"
 import { assignment } from "./assignment.ts"
-import { backingKey, DraftNode, type Parts } from "./draft-node.ts"
+import { backingKey, DraftNode, type DraftParts } from "./draft-node.ts"
 import { immerState, immerStateOf } from "./immer-state.ts"
 
 /** What a draft returns for symbols. */
@@ -16,12 +16,14 @@ function symbolProperty(node: DraftNode, key: symbol): unknown {
  */
 export function draftOf(node: DraftNode): object {
   if (node.proxy !== null) return node.proxy
-  node.proxy = Array.isArray(node.base) ? new Proxy([node], items) : new Proxy(node as unknown as Parts, entries)
+  node.proxy = Array.isArray(node.base)
+    ? new Proxy([node], arrayHandler)
+    : new Proxy(node as unknown as DraftParts, recordHandler)
   return node.proxy
 }
 
 /** Handles a record. Its parts become drafts when they are read, except new ones, which can be changed directly. */
-const entries: ProxyHandler<Parts> = {
+const recordHandler: ProxyHandler<DraftParts> = {
   get(target, key) {
     const node = target as unknown as DraftNode
     node.checkOpen()
@@ -73,7 +75,7 @@ function isSame(node: DraftNode, key: PropertyKey, value: unknown): boolean {
  * Handles an array. Its items become drafts when they are read, except new ones. The copy then holds the draft, so it
  * stays valid when its index changes.
  */
-const items: ProxyHandler<unknown[]> = {
+const arrayHandler: ProxyHandler<unknown[]> = {
   get(target, key) {
     const node = nodeIn(target)
     node.checkOpen()

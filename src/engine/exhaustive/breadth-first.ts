@@ -1,33 +1,33 @@
 import type { RowModel } from "../memo/row-model.ts"
 import type { BoundHit, Progress } from "../report.ts"
-import { hit } from "../verdict.ts"
-import type { Position } from "./checkpoint-header.ts"
-import { command, originOf } from "./commands.ts"
-import { endingFinding, type Finding, findingsIn } from "./findings.ts"
+import { newBoundHit } from "../verdict.ts"
+import type { SearchPosition } from "./checkpoint-header.ts"
+import { fetchOrigin, sendCommand } from "./commands.ts"
+import { collectFindings, findEndingFinding, type TransitionFinding } from "./findings.ts"
 import { makeRoom, prepareRound } from "./make-room.ts"
 import { sliceEvaluations, sliceStates } from "./parts/loops.ts"
 import {
-  countOf,
-  leastOf,
-  mostOf,
+  maxReported,
+  minReported,
   ordinalMask,
   type SharedBoard,
+  sumCounts,
   sumFields,
-  sumOf,
+  sumReported,
   workingThreads,
 } from "./parts/shared-board.ts"
 import { isBefore } from "./parts/thread-report.ts"
-import { type Joining, newSolo } from "./solo.ts"
+import { type JoinPolicy, newSoloPhase } from "./solo.ts"
 import type { SearchThread } from "./thread.ts"
 
 /** The limits of a search, and the functions that it calls as it continues. */
-export interface Limits {
+export interface BreadthFirstLimits {
   /** States on a path, including the initial one. */
   readonly depth: number
   readonly maxStates: number
   /** Whether to continue after a violation until all properties are broken. */
   readonly all: boolean
-  readonly joining: Joining
+  readonly joining: JoinPolicy
   /** Bytes that can still be allocated. */
   readonly memoryLeft: (needed: number) => number
   /**
@@ -39,15 +39,15 @@ export interface Limits {
    * Called when no thread needs its mailboxes, so that the search can be saved. `isLast` says that it cannot be saved later,
    * at least not with as many states.
    */
-  readonly onPause: (pause: Pause, isLast: boolean) => void
+  readonly onPause: (pause: SearchPause, isLast: boolean) => void
   readonly onProgress: (progress: Progress) => void
 }
 
-export const beginning: Position = { expanded: 0, levelEnd: 1, depth: 1, distinct: 1 }
+export const startPosition: SearchPosition = { expanded: 0, levelEnd: 1, depth: 1, distinct: 1 }
 
 /** A moment from which a search can continue: its position, and its figures up to there. */
-export interface Pause {
-  readonly position: Position
+export interface SearchPause {
+  readonly position: SearchPosition
   /** How often each action was taken, then the sums of `sumFields`. */
   readonly counts: readonly number[]
   /** The most transitions that one state has. */
@@ -55,9 +55,9 @@ export interface Pause {
 }
 
 /** How a search ended, and its figures. */
-export interface SearchResult extends Position {
+export interface BreadthFirstResult extends SearchPosition {
   readonly generated: number
-  readonly findings: readonly Finding[]
+  readonly findings: readonly TransitionFinding[]
   readonly bounds: readonly BoundHit[]
   /** Whether memory ran out, so that states were compared by their hashes only. */
   readonly usesFingerprints: boolean
@@ -72,7 +72,7 @@ export interface SearchResult extends Position {
   readonly lookUps: number
 }
 
-type Transition = Pick<Finding, "parent" | "ordinal">
+type Transition = Pick<TransitionFinding, "parent" | "ordinal">
 
 /**
  * Visits every reachable state, one level after another, in rounds. Only the first thread calls this. It sends commands
@@ -82,21 +82,21 @@ export function searchBreadthFirst<S extends object>(
   rowModel: RowModel<S>,
   thread: SearchThread<S>,
   board: SharedBoard,
-  limits: Limits,
-  from: Position,
-): SearchResult {
+  limits: BreadthFirstLimits,
+  from: SearchPosition,
+): BreadthFirstResult {
   const bounds: BoundHit[] = []
   let { expanded, levelEnd, depth, distinct } = from
-  let end: Finding | undefined
+  let end: TransitionFinding | undefined
   /** The last transition that counts, where the search ended at one. */
   let last: Transition | undefined
   /** The slice that is being expanded ends here. Until then, mailboxes may hold states that nobody has read. */
   let target = 0
   let beforeSlice = pause()
-  const solo = newSolo(thread, board, rowModel.transitions.memo.counts, limits.joining, limits.memoryLeft)
+  const solo = newSoloPhase(thread, board, rowModel.transitions.memo.counts, limits.joining, limits.memoryLeft)
 
   function run(): void {
-    end = endingFinding(rowModel, board, limits.all)
+    end = findEndingFinding(rowModel, board, limits.all)
     last = end
     if (end !== undefined || limits.onLevel(0, levelEnd)) return
     for (;;) {
@@ -108,8 +108,8 @@ export function searchBreadthFirst<S extends object>(
         if (limits.onLevel(expanded, levelEnd)) return
       }
       if (depth >= limits.depth) {
-        command(thread, board, "probe")
-        if (sumOf(board, "canGoOn") > 0) bounds.push(hit("depth", depth))
+        sendCommand(thread, board, "probe")
+        if (sumReported(board, "canGoOn") > 0) bounds.push(newBoundHit("depth", depth))
         return
       }
       if (isOver() || !slice()) return
@@ -118,12 +118,12 @@ export function searchBreadthFirst<S extends object>(
 
   function isOver(): boolean {
     const frontier = distinct - expanded
-    const evaluations = sumOf(board, "evaluations")
+    const evaluations = sumReported(board, "evaluations")
     limits.onProgress({ runs: 0, steps: 0, distinct, generated: generated(), depth, frontier, evaluations })
-    if (board.isStopping()) bounds.push(hit("stopped"))
-    else if (distinct > limits.maxStates) bounds.push(hit("states", limits.maxStates))
+    if (board.isStopping()) bounds.push(newBoundHit("stopped"))
+    else if (distinct > limits.maxStates) bounds.push(newBoundHit("states", limits.maxStates))
     else if (!makeRoom(thread, board, expanded, limits.memoryLeft, () => limits.onPause(pause(), true)))
-      bounds.push(hit("memory"))
+      bounds.push(newBoundHit("memory"))
     return bounds.length > 0
   }
 
@@ -136,28 +136,28 @@ export function searchBreadthFirst<S extends object>(
     beforeSlice = pause()
     const threads = workingThreads(board)
     target = Math.min(levelEnd, expanded + sliceStates(threads) * threads)
-    const evaluationsMax = sumOf(board, "evaluations") + sliceEvaluations
+    const evaluationsMax = sumReported(board, "evaluations") + sliceEvaluations
     while (expanded < target) {
       if (!round()) return false
       if (board.isStopping()) return true
-      if (thread.kernel !== undefined && sumOf(board, "evaluations") >= evaluationsMax) target = expanded
+      if (thread.kernel !== undefined && sumReported(board, "evaluations") >= evaluationsMax) target = expanded
     }
     limits.onPause(pause(), false)
     return true
   }
 
   function round(): boolean {
-    command(thread, board, "round", target, distinct)
-    expanded = leastOf(board, "expandedTo")
-    distinct = sumOf(board, "states")
+    sendCommand(thread, board, "round", target, distinct)
+    expanded = minReported(board, "expandedTo")
+    distinct = sumReported(board, "states")
     end = confirmedEnd()
-    const full = distinct > limits.maxStates ? originOf(thread, board, limits.maxStates) : undefined
+    const full = distinct > limits.maxStates ? fetchOrigin(thread, board, limits.maxStates) : undefined
     if (full !== undefined && (end === undefined || isBefore(full.parent, full.ordinal, end.parent, end.ordinal))) {
       end = undefined
       last = full
       cut(full)
       distinct = limits.maxStates
-      bounds.push(hit("states", limits.maxStates))
+      bounds.push(newBoundHit("states", limits.maxStates))
       return false
     }
     if (end !== undefined) {
@@ -171,28 +171,28 @@ export function searchBreadthFirst<S extends object>(
 
   /** Removes everything that was found after the transition with which the search ends. */
   function cut({ parent, ordinal }: Transition): void {
-    command(thread, board, "cutAfter", parent, ordinal)
+    sendCommand(thread, board, "cutAfter", parent, ordinal)
     expanded = parent + 1
-    distinct = sumOf(board, "states")
+    distinct = sumReported(board, "states")
   }
 
   /** The finding that ends the search. Before it counts, all states that come before it must have been expanded. */
-  function confirmedEnd(): Finding | undefined {
-    const found = endingFinding(rowModel, board, limits.all)
+  function confirmedEnd(): TransitionFinding | undefined {
+    const found = findEndingFinding(rowModel, board, limits.all)
     return found !== undefined && found.parent < expanded ? found : undefined
   }
 
-  function pause(): Pause {
+  function pause(): SearchPause {
     const words = rowModel.model.actions.length + sumFields.words
     return {
       position: { expanded, levelEnd, depth, distinct },
-      counts: Array.from({ length: words }, (_, at) => countOf(board, at)),
-      widest: mostOf(board, "maxOutDegree"),
+      counts: Array.from({ length: words }, (_, at) => sumCounts(board, at)),
+      widest: maxReported(board, "maxOutDegree"),
     }
   }
 
   const { actions } = rowModel.model
-  const taken = (): readonly number[] => actions.map((_, action) => countOf(board, action))
+  const taken = (): readonly number[] => actions.map((_, action) => sumCounts(board, action))
   const generated = (): number => 1 + taken().reduce((sum, count) => sum + count, 0)
 
   run()
@@ -206,17 +206,17 @@ export function searchBreadthFirst<S extends object>(
     depth,
     distinct,
     generated: generated(),
-    findings: findingsIn(board).filter(
+    findings: collectFindings(board).filter(
       ({ parent, ordinal }) => last === undefined || !isBefore(last.parent, last.ordinal, parent, ordinal),
     ),
     bounds,
     usesFingerprints: thread.store.identity === "fingerprints",
     taken: taken(),
-    represented: countOf(board, actions.length + sumFields.represented),
-    ends: countOf(board, actions.length + sumFields.ends),
-    maxOutDegree: mostOf(board, "maxOutDegree"),
-    kilobytes: sumOf(board, "kilobytes"),
-    evaluations: sumOf(board, "evaluations"),
-    lookUps: sumOf(board, "lookUps"),
+    represented: sumCounts(board, actions.length + sumFields.represented),
+    ends: sumCounts(board, actions.length + sumFields.ends),
+    maxOutDegree: maxReported(board, "maxOutDegree"),
+    kilobytes: sumReported(board, "kilobytes"),
+    evaluations: sumReported(board, "evaluations"),
+    lookUps: sumReported(board, "lookUps"),
   }
 }

@@ -1,7 +1,7 @@
 import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import type { Finding } from "./findings.ts"
+import type { TransitionFinding } from "./findings.ts"
 
 /** Saves a search and loads it again. The engine has no access to files, so the caller stores the bytes. */
 export interface Checkpoint {
@@ -13,10 +13,10 @@ export interface Checkpoint {
   readonly load: ((count: number) => Uint8Array) | undefined
 }
 
-export type Load = NonNullable<Checkpoint["load"]>
+export type CheckpointReader = NonNullable<Checkpoint["load"]>
 
 /** How far a search has come. States are numbered in the order in which they were found. */
-export interface Position {
+export interface SearchPosition {
   /** All states before this number are expanded. */
   readonly expanded: number
   /** Where the level that is being expanded ends, and its depth. */
@@ -27,16 +27,16 @@ export interface Position {
 }
 
 /** The part of a saved search that comes before its states, stored as JSON. */
-export interface Header {
+export interface CheckpointHeader {
   readonly format: 2
-  /** The identity of the search, see `searchIdentity`. It is resumed only where this is the same, except for the actions. */
+  /** The identity of the search, see `identifySearch`. It is resumed only where this is the same, except for the actions. */
   readonly of: string
-  readonly position: Position
+  readonly position: SearchPosition
   /** How often each action was taken, then the sums of `sumFields`. */
   readonly counts: readonly number[]
   /** The most transitions that one state has. */
   readonly widest: number
-  readonly findings: readonly Finding[]
+  readonly findings: readonly TransitionFinding[]
   /** Every component with the values it has had, in the order of their numbers. */
   readonly components: readonly { readonly path: readonly string[]; readonly values: readonly string[] }[]
   /** Bits of each component in a packed row. */
@@ -45,21 +45,21 @@ export interface Header {
 
 const title = "quorate search\n"
 
-export function headerBytes(header: Header): readonly Uint8Array[] {
+export function encodeHeader(header: CheckpointHeader): readonly Uint8Array[] {
   const text = new TextEncoder().encode(JSON.stringify(header))
   return [new TextEncoder().encode(title), new Uint8Array(Int32Array.of(text.length).buffer), text]
 }
 
-export function readHeader(load: Load): Header {
+export function readHeader(load: CheckpointReader): CheckpointHeader {
   const begins = new TextDecoder().decode(load(title.length))
-  if (begins !== title) throw damaged("it does not begin like a saved search")
+  if (begins !== title) throw cannotResumeError("it does not begin like a saved search")
   const length = new Int32Array(readBytes(load, 4).buffer)[0] ?? 0
-  const header = parsed(new TextDecoder().decode(readBytes(load, length)))
-  if (!isHeader(header)) throw damaged("its header is damaged")
+  const header = tryParseJson(new TextDecoder().decode(readBytes(load, length)))
+  if (!isHeader(header)) throw cannotResumeError("its header is damaged")
   return header
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -73,9 +73,10 @@ const isListOf = (value: unknown, isRight: (entry: never) => boolean): boolean =
   Array.isArray(value) && value.every((entry) => isRight(entry as never))
 
 /** Whether a damaged file can be excluded, so far as the header shows it. */
-function isHeader(value: unknown): value is Header {
-  const { format, of, position, counts, widest, findings, components, widths } = (value ?? {}) as Partial<Header>
-  const { expanded = -1, levelEnd = -1, depth, distinct = -1 } = (position ?? {}) as Partial<Position>
+function isHeader(value: unknown): value is CheckpointHeader {
+  const { format, of, position, counts, widest, findings, components, widths } = (value ??
+    {}) as Partial<CheckpointHeader>
+  const { expanded = -1, levelEnd = -1, depth, distinct = -1 } = (position ?? {}) as Partial<SearchPosition>
   return (
     format === 2 &&
     isText(of) &&
@@ -85,11 +86,12 @@ function isHeader(value: unknown): value is Header {
     isListOf(counts, Number.isFinite) &&
     isListOf(
       findings,
-      (one: Partial<Finding> | null) => isWhole(one?.property) && [one?.parent, one?.ordinal].every(Number.isInteger),
+      (one: Partial<TransitionFinding> | null) =>
+        isWhole(one?.property) && [one?.parent, one?.ordinal].every(Number.isInteger),
     ) &&
     isListOf(
       components,
-      (one: Partial<Header["components"][number]> | null) =>
+      (one: Partial<CheckpointHeader["components"][number]> | null) =>
         isListOf(one?.path, isText) && isListOf(one?.values, isText),
     ) &&
     isListOf(widths, (width: number) => isWhole(width) && width < 32) &&
@@ -98,17 +100,19 @@ function isHeader(value: unknown): value is Header {
 }
 
 /** Reads exactly this many bytes into memory of their own. A caller may return a part of a larger buffer. */
-export function readBytes(load: Load, count: number): Uint8Array<ArrayBuffer> {
+export function readBytes(load: CheckpointReader, count: number): Uint8Array<ArrayBuffer> {
   const bytes = load(count)
-  if (bytes.length !== count) throw damaged("it ends too early")
+  if (bytes.length !== count) throw cannotResumeError("it ends too early")
   return new Uint8Array(bytes)
 }
 
-export const damaged = (why: string): QuorateError =>
+export const cannotResumeError = (why: string): QuorateError =>
   new QuorateError("FILE", `the saved search cannot be resumed: ${why}`)
 
-export const anotherSearch = (): QuorateError =>
-  damaged("it belongs to another search, with a different model, configuration, properties or version of quorate")
+export const otherSearchError = (): QuorateError =>
+  cannotResumeError(
+    "it belongs to another search, with a different model, configuration, properties or version of quorate",
+  )
 
 /** What a saved search says about the states of a model. */
 export interface KnownStates {
@@ -123,10 +127,10 @@ export interface KnownStates {
 }
 
 /** Reads how many states of a model a saved search knows. */
-export function knownStates(load: Load): KnownStates {
+export function readKnownStates(load: CheckpointReader): KnownStates {
   const header = readHeader(load)
   const { position } = header
-  const { model, of, symmetry } = savedIdentity(header)
+  const { model, of, symmetry } = parseSavedIdentity(header)
   return { model, of, distinct: position.distinct, isComplete: position.expanded === position.distinct, symmetry }
 }
 
@@ -140,7 +144,7 @@ export interface SearchIdentity {
   readonly symmetry: boolean
 }
 
-export const searchIdentity = <S extends object>(
+export const identifySearch = <S extends object>(
   { name, actions }: Model<S>,
   properties: readonly Property<S>[],
   { of, all, symmetry }: Pick<SearchIdentity, "of" | "all" | "symmetry">,
@@ -153,9 +157,9 @@ export const searchIdentity = <S extends object>(
   symmetry,
 })
 
-export function savedIdentity(header: Header): SearchIdentity {
-  const identity = (parsed(header.of) ?? {}) as SearchIdentity
+export function parseSavedIdentity(header: CheckpointHeader): SearchIdentity {
+  const identity = (tryParseJson(header.of) ?? {}) as SearchIdentity
   const { model, of, actions, symmetry } = identity
   if (isText(model) && isText(of) && isListOf(actions, isText) && typeof symmetry === "boolean") return identity
-  throw damaged("its header is damaged")
+  throw cannotResumeError("its header is damaged")
 }

@@ -7,7 +7,7 @@ import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import { afterHealing, always, type Property } from "../property.ts"
 import type { ExhaustiveReport } from "../report.ts"
-import { type Checkpoint, knownStates } from "./checkpoint-header.ts"
+import { type Checkpoint, readKnownStates } from "./checkpoint-header.ts"
 import { exhaustive } from "./exhaustive.ts"
 import type { ExhaustiveOptions } from "./options.ts"
 
@@ -38,10 +38,10 @@ describe("an interrupted search resumes where it was saved", () => {
 
   test.each(some([5, 2, 11]))("killed during save %i", (killedAt) => {
     const place = killed(model, properties, killedAt)
-    const known = knownStates(loaderOf(place.bytes()))
+    const known = readKnownStates(loaderOf(place.bytes()))
     expect(known).toMatchObject({ model: "two-phase", isComplete: false, symmetry: false })
     expect(result(exhaustive(model, properties, { checkpoint: place.checkpoint() }))).toEqual(undisturbed)
-    expect(knownStates(loaderOf(place.bytes()))).toMatchObject({ distinct: 50_816, isComplete: true })
+    expect(readKnownStates(loaderOf(place.bytes()))).toMatchObject({ distinct: 50_816, isComplete: true })
   })
 
   test.each(some([3, 1, 8]))("stopped after %i rounds, twice", (rounds) => {

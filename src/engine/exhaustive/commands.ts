@@ -33,10 +33,10 @@ const needsNothing: ReadonlySet<Command> = new Set(["stop", "origin", "sendState
 const endsSolo: ReadonlySet<Command> = new Set(["stop", "leaveKernel", "join"])
 const interruptsSolo: ReadonlySet<Command> = new Set(["collectGarbage", "prepare"])
 /** Where the answer to `origin` begins in the board's `command`. */
-const answerAt = 8
+const responseAt = 8
 
 /** Sends a command to all threads and runs it in this one. */
-export function command<S extends object>(
+export function sendCommand<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   order: Command,
@@ -108,7 +108,7 @@ function run<S extends object>(thread: SearchThread<S>, board: SharedBoard): boo
       thread.collectGarbage()
       break
     case "origin":
-      answerOrigin(thread, board, a)
+      writeOrigin(thread, board, a)
       break
     default:
       return false
@@ -117,33 +117,33 @@ function run<S extends object>(thread: SearchThread<S>, board: SharedBoard): boo
   return true
 }
 
-function answerOrigin<S extends object>(thread: SearchThread<S>, board: SharedBoard, global: number): void {
+function writeOrigin<S extends object>(thread: SearchThread<S>, board: SharedBoard, global: number): void {
   const index = thread.mailboxes.stateNumbers.indexOf(global)
   if (index < 0) return
-  board.command[answerAt] = thread.mailboxes.store.parentOf(index)
-  board.command[answerAt + 1] = thread.mailboxes.store.ordinalOf(index)
+  board.command[responseAt] = thread.mailboxes.store.parentOf(index)
+  board.command[responseAt + 1] = thread.mailboxes.store.ordinalOf(index)
 }
 
 /** The parent from which a state was first reached, and the ordinal of the transition. */
-export function originOf<S extends object>(
+export function fetchOrigin<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   global: number,
 ): { readonly parent: number; readonly ordinal: number } {
   if (thread.kernel !== undefined) return thread.kernel.store.originOf(global)
-  command(thread, board, "origin", global)
-  return { parent: board.command[answerAt] as number, ordinal: board.command[answerAt + 1] as number }
+  sendCommand(thread, board, "origin", global)
+  return { parent: board.command[responseAt] as number, ordinal: board.command[responseAt + 1] as number }
 }
 
 /** The ordinals of the transitions on the path to a state. */
-export function ordinalsOf<S extends object>(
+export function tracePathToState<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   global: number,
 ): readonly number[] {
   const ordinals: number[] = []
   for (let at = global; at > 0; ) {
-    const { parent, ordinal } = originOf(thread, board, at)
+    const { parent, ordinal } = fetchOrigin(thread, board, at)
     ordinals.unshift(ordinal)
     at = parent
   }
@@ -154,12 +154,12 @@ export function ordinalsOf<S extends object>(
  * The ordinals of the path to a finding. They end with the finding's own transition, unless the state itself is the
  * finding.
  */
-export function ordinalsTo<S extends object>(
+export function tracePathToFinding<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   { parent, ordinal }: { readonly parent: number; readonly ordinal: number },
 ): readonly number[] {
-  const before = parent <= 0 ? [] : ordinalsOf(thread, board, parent)
+  const before = parent <= 0 ? [] : tracePathToState(thread, board, parent)
   return parent < 0 || ordinal < 0 ? before : [...before, ordinal]
 }
 
@@ -167,7 +167,7 @@ export function ordinalsTo<S extends object>(
  * The states with numbers from `first` to `end`, in this order. Each is valid until the next one is read. Call it
  * between rounds only, as it needs the mailboxes.
  */
-export function* statesOf<S extends object>(
+export function* readStates<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   first: number,
@@ -180,7 +180,7 @@ export function* statesOf<S extends object>(
   const many = statesAtOnce(board, thread.store.layout)
   for (let from = first; from < end; from += many) {
     const to = Math.min(end, from + many)
-    command(thread, board, "sendStates", from, to)
+    sendCommand(thread, board, "sendStates", from, to)
     yield* receiveStates(board, thread.store.layout, from, to)
   }
 }

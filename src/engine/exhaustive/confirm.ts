@@ -5,10 +5,10 @@ import type { EnabledStep, Model, Step } from "../model.ts"
 import type { AfterHealing, NoDeadlock, Property, Sometimes, Where } from "../property.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
-import { enabledOf, enabledSteps, take } from "../walk.ts"
+import { enabledSteps, listEnabledSteps, take } from "../walk.ts"
 
 /** A violation as the search reports it, before it is confirmed. */
-export interface Breach<S> {
+export interface UnconfirmedViolation<S> {
   readonly property: Exclude<Property<S>, Sometimes<S>>
   readonly steps: readonly Step[]
   /** For `afterHealing`: the steps after faults and workload have stopped, and then the loop that repeats forever. */
@@ -22,16 +22,17 @@ export interface Breach<S> {
  * Replays a violation with the model's own code, without anything that was memoized, and checks it again. So only real
  * violations are reported. Fails with BAD_MODEL where the replay does not violate the property.
  */
-export function confirm<S extends object>(model: Model<S>, breach: Breach<S>): Violation {
-  const { property, steps, healing = [], loop = [] } = breach
+export function confirmViolation<S extends object>(model: Model<S>, candidate: UnconfirmedViolation<S>): Violation {
+  const { property, steps, healing = [], loop = [] } = candidate
   const run = replay(model, steps)
   if (run.kind === "refused")
-    throw unrepeatable(
+    throw notReproducibleError(
       model,
       `step ${run.refusal.index + 1} of the counterexample to ${property.name} is rejected: ${run.refusal.why}`,
     )
-  const where = broken(model, breach, run.states)
-  if (where === null) throw unrepeatable(model, `the violation of ${property.name} does not reproduce on replay`)
+  const where = recheck(model, candidate, run.states)
+  if (where === null)
+    throw notReproducibleError(model, `the violation of ${property.name} does not reproduce on replay`)
   const plain = (all: readonly Step[]) => all.map(({ action, choice }) => ({ action, choice }))
   return {
     property: property.name,
@@ -40,20 +41,20 @@ export function confirm<S extends object>(model: Model<S>, breach: Breach<S>): V
     ...(property.kind === "afterHealing" && { healing: plain(healing) }),
     ...(loop.length > 0 && { loop: plain(loop) }),
     length: steps.length,
-    shortest: breach.shortest === undefined ? true : breach.shortest,
+    shortest: candidate.shortest === undefined ? true : candidate.shortest,
   }
 }
 
-function unrepeatable<S extends object>({ name }: Model<S>, what: string): QuorateError {
+function notReproducibleError<S extends object>({ name }: Model<S>, what: string): QuorateError {
   return new QuorateError(
     "BAD_MODEL",
     `model ${name}: ${what}. An action or property depends on something other than the state and its choice. Find it with --verify`,
   )
 }
 
-function broken<S extends object>(
+function recheck<S extends object>(
   model: Model<S>,
-  { property, steps, healing = [], loop = [] }: Breach<S>,
+  { property, steps, healing = [], loop = [] }: UnconfirmedViolation<S>,
   states: readonly S[],
 ): Where | null {
   const last = states.at(-1) as S
@@ -67,7 +68,7 @@ function broken<S extends object>(
     case "noDeadlock":
       return isStuck(model, property, last) ? {} : null
     case "afterHealing":
-      return brokenForGood(model, property, last, { healing, loop })
+      return checkFairRun(model, property, last, { healing, loop })
   }
 }
 
@@ -84,7 +85,7 @@ export function isStuck<S extends object>(model: Model<S>, { isEnd }: Pick<NoDea
  * such a run: a step is not enabled, the loop does not return to its first state, a step that is enabled in the loop is
  * never taken, or the property holds in the whole loop.
  */
-export function brokenForGood<S extends object>(
+export function checkFairRun<S extends object>(
   model: Model<S>,
   property: AfterHealing<S>,
   from: S,
@@ -95,7 +96,7 @@ export function brokenForGood<S extends object>(
   const run = replay(alone, [...healing, ...loop])
   if (run.kind === "refused") return null
   const round = run.states.slice(healing.length)
-  const possible = round.flatMap((state) => enabledOf(actions, state).filter((step) => changes(step, state)))
+  const possible = round.flatMap((state) => listEnabledSteps(actions, state).filter((step) => changes(step, state)))
   const isTaken = (step: EnabledStep<S>) =>
     loop.some(({ action, choice }) => action === step.action && sameData(choice, step.choice))
   if (!sameData(round[0], round.at(-1)) || !possible.every(isTaken)) return null

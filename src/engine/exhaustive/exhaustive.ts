@@ -1,26 +1,26 @@
 import { invariant, OtherThreadFailed, QuorateError } from "../../support/errors.ts"
-import { actionCoverage, affordable } from "../budgets.ts"
+import { reportActionCoverage, withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
-import { firstUnsafe } from "../first-unsafe.ts"
-import { newJudge } from "../judge.ts"
+import { findSafetyViolation } from "../first-unsafe.ts"
+import { newPropertyChecker } from "../judge.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Model, Step } from "../model.ts"
 import type { AfterHealing, Property } from "../property.ts"
 import type { BoundHit, ExhaustiveReport, Violation } from "../report.ts"
-import { byProperty, type Outcome, overall } from "../verdict.ts"
-import { beginning, type Limits, type SearchResult, searchBreadthFirst } from "./breadth-first.ts"
-import { checkpointBytes, resume, type SavedSearch } from "./checkpoint.ts"
-import { readHeader, savedIdentity, searchIdentity } from "./checkpoint-header.ts"
-import { command, ordinalsTo } from "./commands.ts"
-import { type Breach, confirm } from "./confirm.ts"
-import { type Finding, isGoal } from "./findings.ts"
+import { decideOverallVerdict, reportProperties, type VerdictInput } from "../verdict.ts"
+import { type BreadthFirstLimits, type BreadthFirstResult, searchBreadthFirst, startPosition } from "./breadth-first.ts"
+import { encodeCheckpoint, resume, type SavedSearch } from "./checkpoint.ts"
+import { identifySearch, parseSavedIdentity, readHeader } from "./checkpoint-header.ts"
+import { sendCommand, tracePathToFinding } from "./commands.ts"
+import { confirmViolation, type UnconfirmedViolation } from "./confirm.ts"
+import { isGoal, type TransitionFinding } from "./findings.ts"
 import { newLivenessCheck } from "./liveness.ts"
 import type { ExhaustiveOptions } from "./options.ts"
-import { stepsOfPath } from "./parts/path.ts"
-import { fail, failureOf, StoppedAtStart } from "./parts/shared-meeting.ts"
-import { asymmetry, symmetriesOf } from "./parts/symmetry.ts"
-import { inOrderOf } from "./saved-actions.ts"
+import { reconstructSteps } from "./parts/path.ts"
+import { readFailure, recordFailure, StoppedAtStart } from "./parts/shared-meeting.ts"
+import { explainAsymmetry, symmetriesOf } from "./parts/symmetry.ts"
+import { reorderActions } from "./saved-actions.ts"
 import { newSharedMemory, type SharedMemory } from "./shared-memory.ts"
 import { setUpThread, sizesOf } from "./thread-setup.ts"
 
@@ -38,7 +38,7 @@ const defaults = {
   onProgress: () => {},
 } as const satisfies Omit<Required<ExhaustiveOptions>, "crew" | "checkpoint">
 
-type Resolved = Required<Omit<ExhaustiveOptions, "crew" | "checkpoint">> &
+type ResolvedOptions = Required<Omit<ExhaustiveOptions, "crew" | "checkpoint">> &
   Pick<ExhaustiveOptions, "crew" | "checkpoint">
 
 /**
@@ -51,7 +51,7 @@ export function exhaustive<S extends object>(
   properties: readonly Property<S>[],
   options: ExhaustiveOptions = {},
 ): ExhaustiveReport {
-  const resolved: Resolved = { ...defaults, ...options }
+  const resolved: ResolvedOptions = { ...defaults, ...options }
   checkOptions({ depth: resolved.depth, maxStates: resolved.maxStates })
   checkProperties(properties)
   const { crew, healing } = resolved
@@ -59,7 +59,10 @@ export function exhaustive<S extends object>(
   if (resolved.symmetry) refuseAsymmetry(model, judged)
   const load = resolved.checkpoint?.load
   const saved = load && { header: readHeader(load), load }
-  const searchedModel = inOrderOf(affordable(model), saved ? savedIdentity(saved.header).actions : [])
+  const searchedModel = reorderActions(
+    withoutUnbudgetedActions(model),
+    saved ? parseSavedIdentity(saved.header).actions : [],
+  )
   const search: Search<S> = { model, searchedModel, properties, judged, saved }
   const names = searchedModel.actions.map(({ name }) => name)
   const memory = crew && newSharedMemory(sizesOf(searchedModel, judged, crew.threads), resolved.kernelBytes, names)
@@ -69,12 +72,12 @@ export function exhaustive<S extends object>(
       judged.map(({ name }) => name),
     )
   try {
-    return lead(search, resolved, memory)
+    return leadSearch(search, resolved, memory)
   } catch (error) {
     if (memory === undefined) throw error
-    if (error instanceof OtherThreadFailed) throw failureOf(memory)
-    fail(memory, error)
-    if (error instanceof StoppedAtStart) return lead(search, { ...resolved, shouldStop: () => true }, undefined)
+    if (error instanceof OtherThreadFailed) throw readFailure(memory)
+    recordFailure(memory, error)
+    if (error instanceof StoppedAtStart) return leadSearch(search, { ...resolved, shouldStop: () => true }, undefined)
     throw error
   }
 }
@@ -88,9 +91,9 @@ interface Search<S extends object> {
   readonly saved: SavedSearch | undefined
 }
 
-function lead<S extends object>(
+function leadSearch<S extends object>(
   search: Search<S>,
-  options: Resolved,
+  options: ResolvedOptions,
   memory: SharedMemory | undefined,
 ): ExhaustiveReport {
   const { model, searchedModel, properties, judged, saved } = search
@@ -103,8 +106,8 @@ function lead<S extends object>(
       options.onProgress({ runs: 0, steps: 0, distinct, generated, depth, frontier: 0, fairStates })
     },
   })
-  const of = searchIdentity(searchedModel, judged, options)
-  const limits: Limits = {
+  const of = identifySearch(searchedModel, judged, options)
+  const limits: BreadthFirstLimits = {
     ...options,
     joining: options.crew ?? {},
     onLevel: (first, end) => liveness.tryOneRunFromEach(first, end),
@@ -112,34 +115,36 @@ function lead<S extends object>(
       if (checkpoint === undefined || thread.store.identity !== "rows" || !(isLast || checkpoint.isDue())) return
       const { expanded, distinct } = pause.position
       if (expanded === from?.expanded && distinct === from.distinct) return
-      checkpoint.save(checkpointBytes(rowModel, thread, board, of, pause))
+      checkpoint.save(encodeCheckpoint(rowModel, thread, board, of, pause))
     },
   }
   const from = saved && resume(rowModel, thread, board, of, saved, canon)
-  const searched = searchBreadthFirst(rowModel, thread, board, limits, from ?? beginning)
+  const searched = searchBreadthFirst(rowModel, thread, board, limits, from ?? startPosition)
   const isWhole = searched.bounds.every(({ bound }) => bound === "depth") && !searched.usesFingerprints
   const mayJudge =
     isWhole && (all || (searched.findings.every((finding) => isGoal(rowModel, finding)) && liveness.found.length === 0))
-  if (mayJudge) liveness.judgeAll(searched.distinct)
+  if (mayJudge) liveness.checkAll(searched.distinct)
   else liveness.certify()
   const broken = searched.findings.flatMap((finding) => {
     const property = propertyOf(rowModel, finding)
     if (property.kind === "sometimes") return []
     const isWanted = (before: S, after: S, step: Step) =>
       property.kind !== "alwaysNext" || property.broken(before, after, step) !== null
-    return [{ property, steps: stepsOfPath(rowModel, canon, ordinalsTo(thread, board, finding), isWanted) }]
+    return [
+      { property, steps: reconstructSteps(rowModel, canon, tracePathToFinding(thread, board, finding), isWanted) },
+    ]
   })
-  const order = (breach: Breach<S>): number => properties.indexOf(breach.property)
+  const order = (candidate: UnconfirmedViolation<S>): number => properties.indexOf(candidate.property)
   const violations = [...liveness.found, ...broken]
     .sort((a, b) => a.steps.length - b.steps.length || order(a) - order(b))
     .slice(0, all ? undefined : 1)
-    .map((breach) => confirm(model, breach))
+    .map((candidate) => confirmViolation(model, candidate))
     // Healing runs ahead of the search, through states that it has not checked yet.
     .map((one) => {
       if (all || one.healing === undefined) return one
-      return firstUnsafe(model, newJudge(properties), [...one.steps, ...one.healing]) ?? one
+      return findSafetyViolation(model, newPropertyChecker(properties), [...one.steps, ...one.healing]) ?? one
     })
-  command(thread, board, "stop")
+  sendCommand(thread, board, "stop")
   const more = {
     ...options,
     moreBytes: liveness.bytes(),
@@ -150,17 +155,17 @@ function lead<S extends object>(
         ? [...searched.bounds, { ...liveness.cut, of: "fairRuns" } as const]
         : searched.bounds,
   }
-  return reportOf(rowModel, search, searched, violations, more)
+  return buildReport(rowModel, search, searched, violations, more)
 }
 
 function refuseAsymmetry<S extends object>(model: Model<S>, properties: readonly Property<S>[]): void {
-  const reason = asymmetry(model, properties)
+  const reason = explainAsymmetry(model, properties)
   if (reason !== null) throw new QuorateError("USAGE", `symmetry cannot be used here: ${reason}`)
 }
 
 function propertyOf<S extends object>(
   { invariants, stepProperties, deadlock }: RowModel<S>,
-  { property }: Finding,
+  { property }: TransitionFinding,
 ): Exclude<Property<S>, AfterHealing<S>> {
   const all = [...invariants, ...stepProperties, ...(deadlock === undefined ? [] : [deadlock])]
   const found = all[property]
@@ -168,27 +173,27 @@ function propertyOf<S extends object>(
   return found
 }
 
-interface More {
+interface ReportExtras {
   readonly moreBytes: number
   readonly workers: number
   readonly isHealingJudged: boolean
   readonly bounds: readonly BoundHit[]
 }
 
-function reportOf<S extends object>(
+function buildReport<S extends object>(
   rowModel: RowModel<S>,
   { model, properties }: Search<S>,
-  searched: SearchResult,
+  searched: BreadthFirstResult,
   violations: readonly Violation[],
-  { all, healing, symmetry, moreBytes, workers, isHealingJudged, bounds }: Resolved & More,
+  { all, healing, symmetry, moreBytes, workers, isHealingJudged, bounds }: ResolvedOptions & ReportExtras,
 ): ExhaustiveReport {
   const { distinct, generated, expanded, taken, represented, ends, maxOutDegree, kilobytes } = searched
-  const clean = cleanBy(searched.bounds)
+  const clean = verdictWithoutViolation(searched.bounds)
   const goals = searched.findings
     .map((finding) => propertyOf(rowModel, finding))
     .filter(({ kind }) => kind === "sometimes")
   const livenessVerdict = isHealingJudged ? clean : "undecided"
-  const outcome: Outcome = {
+  const outcome: VerdictInput = {
     clean,
     violations,
     reached: new Map(goals.map(({ name }) => [name, 1])),
@@ -199,32 +204,32 @@ function reportOf<S extends object>(
   const times = new Map(rowModel.model.actions.map(({ name }, index) => [name, taken[index]]))
   return {
     engine: "exhaustive",
-    verdict: overall(properties, outcome),
+    verdict: decideOverallVerdict(properties, outcome),
     states: { distinct, generated },
     depth: Math.max(searched.depth, ...violations.map(({ length }) => length + 1)),
-    properties: byProperty(properties, outcome),
+    properties: reportProperties(properties, outcome),
     ...(violation && { violation }),
     violations,
     bounds,
     ...(violation === undefined && { provedDepth: searched.depth }),
-    coverage: actionCoverage(
+    coverage: reportActionCoverage(
       model,
       (name) => times.get(name) ?? 0,
       (name) => times.get(name) === 0,
     ),
     graph: { expanded, outDegree: { mean: (generated - 1) / Math.max(1, expanded), max: maxOutDegree }, ends },
     ...(symmetry && { symmetry: { of: symmetriesOf(rowModel.model).map(({ of }) => of), represented } }),
-    ...(searched.usesFingerprints && { fingerprints: { odds: oddsOf(distinct) } }),
+    ...(searched.usesFingerprints && { fingerprints: { odds: collisionProbability(distinct) } }),
     workers,
     bytesPerState: Math.round((kilobytes * 1_024 + moreBytes) / distinct),
     learned: { asked: searched.evaluations, of: searched.lookUps * rowModel.transitions.queryCount },
   }
 }
 
-function cleanBy(bounds: readonly BoundHit[]): Outcome["clean"] {
+function verdictWithoutViolation(bounds: readonly BoundHit[]): VerdictInput["clean"] {
   if (bounds.length === 0) return "holds"
   return bounds.every(({ bound }) => bound === "depth") ? "holds-to-bound" : "undecided"
 }
 
 /** The probability that two of so many states have the same 64 bits of hash, if hashes are random. */
-const oddsOf = (states: number): number => -Math.expm1(-(states * (states - 1)) / 2 ** 65)
+const collisionProbability = (states: number): number => -Math.expm1(-(states * (states - 1)) / 2 ** 65)

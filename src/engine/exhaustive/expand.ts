@@ -3,22 +3,22 @@ import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { transitionsMax } from "./kernel/sizes.ts"
 import type { Outbox } from "./outbox.ts"
-import type { Canon } from "./parts/canon.ts"
-import { judgeEnd, tooManyTransitions } from "./parts/loops.ts"
+import type { Canonicaliser } from "./parts/canon.ts"
+import { checkDeadlock, tooManyTransitions } from "./parts/loops.ts"
 import { applyTransition } from "./parts/path.ts"
 import { pack } from "./parts/row-layout.ts"
 import { ordinalBits } from "./parts/shared-board.ts"
-import type { Store } from "./parts/store.ts"
+import type { StateStore } from "./parts/store.ts"
 import type { ThreadReport } from "./parts/thread-report.ts"
-import type { Verifier } from "./parts/verify.ts"
+import type { TransitionVerifier } from "./parts/verify.ts"
 
 export interface ExpanderParts<S extends object> {
   readonly rowModel: RowModel<S>
-  readonly store: Store
+  readonly store: StateStore
   readonly outbox: Outbox
   readonly report: ThreadReport
-  readonly canon: Canon | undefined
-  readonly verifier: Verifier | undefined
+  readonly canon: Canonicaliser | undefined
+  readonly verifier: TransitionVerifier | undefined
 }
 
 /** Finds the transitions of a state, checks each step, and sends each new state to the thread that owns it. */
@@ -142,7 +142,7 @@ export class Expander<S extends object> {
   }
 
   /** With symmetry: sends the row that represents the state after a transition. */
-  #sendCanonical(canon: Canon, transition: number, row: Int32Array, global: number, ordinal: number): boolean {
+  #sendCanonical(canon: Canonicaliser, transition: number, row: Int32Array, global: number, ordinal: number): boolean {
     const { rowModel, store, outbox } = this.#parts
     const { actionNumbers } = rowModel.transitions
     const { layout } = store
@@ -177,7 +177,7 @@ export class Expander<S extends object> {
     const { rowModel, report } = this.#parts
     report.addToSum("ends", 1)
     this.#endsOfRound.push(global)
-    judgeEnd(rowModel, report, row, global)
+    checkDeadlock(rowModel, report, row, global)
   }
 
   #showBefore(row: Int32Array): void {
@@ -193,7 +193,7 @@ export class Expander<S extends object> {
   #judge(transition: number, row: Int32Array, global: number, ordinal: number): void {
     const { rowModel, report } = this.#parts
     const { from, written, stepNumbers } = rowModel.transitions
-    const { memo } = rowModel.stepJudge
+    const { memo } = rowModel.stepChecker
     const both = this.#both
     const begin = from.all[transition] as number
     const end = from.all[transition + 1] as number

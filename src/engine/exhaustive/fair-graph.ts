@@ -2,10 +2,10 @@ import { newIntList } from "../memo/int-list.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import { MovingRow } from "./moving-row.ts"
 import { newLayout } from "./parts/row-layout.ts"
-import { Store } from "./parts/store.ts"
+import { StateStore } from "./parts/store.ts"
 
 /** A step of kind `protocol` or `healing` that changes the state, and the state after it. */
-export interface Edge {
+export interface FairEdge {
   readonly to: number
   /** The number of the step. */
   readonly step: number
@@ -18,7 +18,7 @@ export interface FairGraph {
   /** Adds a state unless it is known, and returns its index. */
   add(row: Int32Array): number
   /** The edges from a state, in the order of actions and choices. */
-  edges(index: number): readonly Edge[]
+  edges(index: number): readonly FairEdge[]
   /** Valid until the next call of `add`, `edges` or `row`. */
   row(index: number): Int32Array
   count(): number
@@ -30,7 +30,7 @@ export function newFairGraph<S extends object>(
   { catalogue, transitions }: RowModel<S>,
   fair: readonly number[],
 ): FairGraph {
-  const store = new Store(newLayout(new Int32Array(catalogue.slots.length)))
+  const store = new StateStore(newLayout(new Int32Array(catalogue.slots.length)))
   const here = new MovingRow(store, catalogue.slots)
   const overwritten = newIntList()
 
@@ -60,10 +60,10 @@ export function newFairGraph<S extends object>(
     return index
   }
 
-  function edges(index: number): readonly Edge[] {
+  function edges(index: number): readonly FairEdge[] {
     const count = transitions.find(row(index), fair)
     here.extend()
-    const found: Edge[] = []
+    const found: FairEdge[] = []
     for (let ordinal = 0; ordinal < count; ordinal += 1) {
       const transition = transitions.found.all[ordinal] as number
       const to = addAfter(transition)

@@ -1,6 +1,6 @@
 import type { QueryMemo } from "../memo/query-memo.ts"
-import type { Edge, FairGraph } from "./fair-graph.ts"
-import { newStrongParts } from "./strong-parts.ts"
+import type { FairEdge, FairGraph } from "./fair-graph.ts"
+import { newSccFinder } from "./strong-parts.ts"
 
 /** A set of properties, one bit for each. */
 type Mask = number
@@ -35,8 +35,8 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
   /** By state: the properties that fail for some run from there, and those that fail for a run that stays there. */
   const reach: Mask[] = []
   const here: Mask[] = []
-  const partOf: number[] = []
-  let parts = 0
+  const componentOf: number[] = []
+  let componentCount = 0
 
   function brokenIn(state: number): Mask {
     const count = judge.lookUp(graph.row(state))
@@ -45,20 +45,20 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
     return mask
   }
 
-  const components = newStrongParts(
+  const components = newSccFinder(
     graph.edges,
     (states, edgesOf) => {
-      parts += 1
+      componentCount += 1
       let mask = 0
       for (const state of states) {
-        partOf[state] = parts
+        componentOf[state] = componentCount
         here[state] = 0
         for (const { to } of edgesOf(state)) mask |= reach[to] ?? 0
       }
       const [first] = states as [number]
       if (states.length === 1 && edgesOf(first).length === 0) here[first] = brokenIn(first)
       if (states.length > 1)
-        for (const core of fairCores(states, edgesOf)) {
+        for (const core of findFairCores(states, edgesOf)) {
           const broken = core.reduce((all, state) => all | brokenIn(state), 0)
           for (const state of core) here[state] = broken
         }
@@ -75,43 +75,44 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
 
   function runFrom(row: Int32Array, property: number): FairRun {
     const bit = 1 << property
-    const way = wayTo(graph.edges, graph.add(row), (state) => ((here[state] as Mask) & bit) !== 0)
+    const way = findShortestPath(graph.edges, graph.add(row), (state) => ((here[state] as Mask) & bit) !== 0)
     const last = way.at(-1)?.to ?? graph.add(row)
     const edges = graph.edges(last)
     if (edges.length === 0) return { way: way.map(({ step }) => step), loop: [] }
-    const part = membersOf(partOf[last] as number)
-    const core = fairCores(part, graph.edges).find((states) => states.includes(last)) ?? []
+    const component = membersOf(componentOf[last] as number)
+    const core = findFairCores(component, graph.edges).find((states) => states.includes(last)) ?? []
     return { way: way.map(({ step }) => step), loop: loopIn(core, last, bit).map(({ step }) => step) }
   }
 
-  const membersOf = (part: number): number[] => [...partOf.keys()].filter((state) => partOf[state] === part)
+  const membersOf = (component: number): number[] =>
+    [...componentOf.keys()].filter((state) => componentOf[state] === component)
 
   /**
    * A loop through a fair core that takes every step which is enabled in it, and passes a state that violates the property.
    */
-  function loopIn(core: readonly number[], start: number, bit: Mask): readonly Edge[] {
+  function loopIn(core: readonly number[], start: number, bit: Mask): readonly FairEdge[] {
     const inside = new Set(core)
     const within = (state: number) => graph.edges(state).filter(({ to }) => inside.has(to))
     const wanted = new Set(core.flatMap((state) => graph.edges(state).map(({ step }) => step)))
-    const loop: Edge[] = []
+    const loop: FairEdge[] = []
     let at = start
-    const go = (way: readonly Edge[]): void => {
+    const go = (way: readonly FairEdge[]): void => {
       for (const edge of way) {
         loop.push(edge)
         wanted.delete(edge.step)
         at = edge.to
       }
     }
-    go(wayTo(within, at, (state) => (brokenIn(state) & bit) !== 0))
+    go(findShortestPath(within, at, (state) => (brokenIn(state) & bit) !== 0))
     while (wanted.size > 0) {
-      go(wayTo(within, at, (state) => within(state).some(({ step }) => wanted.has(step))))
+      go(findShortestPath(within, at, (state) => within(state).some(({ step }) => wanted.has(step))))
       go(
         within(at)
           .filter(({ step }) => wanted.has(step))
           .slice(0, 1),
       )
     }
-    go(wayTo(within, at, (state) => state === start))
+    go(findShortestPath(within, at, (state) => state === start))
     return loop
   }
 
@@ -119,9 +120,9 @@ export function newFairRuns(graph: FairGraph, judge: QueryMemo, mayGoOn: () => b
 }
 
 /** The subsets of an SCC in which a fair run can stay forever and visit all states. */
-function fairCores(
+function findFairCores(
   states: readonly number[],
-  edgesOf: (state: number) => readonly Edge[],
+  edgesOf: (state: number) => readonly FairEdge[],
 ): readonly (readonly number[])[] {
   const inside = new Set(states)
   const could = new Set<number>()
@@ -134,17 +135,17 @@ function fairCores(
   if (could.size === stays.size) return [states]
   const rest = states.filter((state) => edgesOf(state).every(({ step }) => stays.has(step)))
   const placeOf = new Map(rest.map((state, place) => [state, place]))
-  const within = (place: number): readonly Edge[] =>
+  const within = (place: number): readonly FairEdge[] =>
     edgesOf(rest[place] as number).flatMap(({ to, step }) => {
       const there = placeOf.get(to)
       return there === undefined ? [] : [{ to: there, step }]
     })
   const cores: (readonly number[])[] = []
-  const components = newStrongParts(within, (part) => {
-    if (part.length > 1)
+  const components = newSccFinder(within, (component) => {
+    if (component.length > 1)
       cores.push(
-        ...fairCores(
-          part.map((place) => rest[place] as number),
+        ...findFairCores(
+          component.map((place) => rest[place] as number),
           edgesOf,
         ),
       )
@@ -154,15 +155,15 @@ function fairCores(
 }
 
 /** A shortest path from a state to one that is wanted. */
-function wayTo(
-  edgesOf: (state: number) => readonly Edge[],
+function findShortestPath(
+  edgesOf: (state: number) => readonly FairEdge[],
   start: number,
   isWanted: (state: number) => boolean,
-): readonly Edge[] {
-  const cameBy = new Map<number, { readonly from: number; readonly edge: Edge } | null>([[start, null]])
+): readonly FairEdge[] {
+  const cameBy = new Map<number, { readonly from: number; readonly edge: FairEdge } | null>([[start, null]])
   for (const state of cameBy.keys()) {
     if (isWanted(state)) {
-      const way: Edge[] = []
+      const way: FairEdge[] = []
       for (let origin = cameBy.get(state); origin; origin = cameBy.get(origin.from)) way.unshift(origin.edge)
       return way
     }

@@ -3,7 +3,7 @@ import { noState, type SharedBoard } from "./parts/shared-board.ts"
 import { isBefore } from "./parts/thread-report.ts"
 
 /** The transition that first violated a property or reached a goal. For the initial state, the parent is -1. */
-export interface Finding {
+export interface TransitionFinding {
   /** Properties of states come first, then those of steps, then deadlock. */
   readonly property: number
   readonly parent: number
@@ -11,9 +11,9 @@ export interface Finding {
 }
 
 /** The earliest finding of all threads for each property. */
-export function findingsIn({ findings, threads }: SharedBoard): readonly Finding[] {
+export function collectFindings({ findings, threads }: SharedBoard): readonly TransitionFinding[] {
   const properties = findings.length / 2 / threads
-  const all: Finding[] = []
+  const all: TransitionFinding[] = []
   for (let property = 0; property < properties; property += 1) {
     let parent = noState
     let ordinal = 0
@@ -27,16 +27,18 @@ export function findingsIn({ findings, threads }: SharedBoard): readonly Finding
   return all
 }
 
-export const isGoal = <S extends object>({ invariants, stepProperties }: RowModel<S>, { property }: Finding): boolean =>
-  stepProperties[property - invariants.length]?.kind === "sometimes"
+export const isGoal = <S extends object>(
+  { invariants, stepProperties }: RowModel<S>,
+  { property }: TransitionFinding,
+): boolean => stepProperties[property - invariants.length]?.kind === "sometimes"
 
 /** The finding that ends a search: the first violation or, where all properties are to be broken, the last one. */
-export function endingFinding<S extends object>(
+export function findEndingFinding<S extends object>(
   rowModel: RowModel<S>,
   board: SharedBoard,
   wantsAll: boolean,
-): Finding | undefined {
-  const broken = findingsIn(board).filter((finding) => !isGoal(rowModel, finding))
+): TransitionFinding | undefined {
+  const broken = collectFindings(board).filter((finding) => !isGoal(rowModel, finding))
   const safetyProperties =
     rowModel.stepProperties.filter(({ kind }) => kind !== "sometimes").length + rowModel.invariants.length
   const judged = safetyProperties + (rowModel.deadlock === undefined ? 0 : 1)

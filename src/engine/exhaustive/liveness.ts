@@ -1,16 +1,16 @@
-import { type Ending, isFairIn } from "../healing.ts"
-import { newRowStateJudge } from "../memo/judges.ts"
+import { type HealingMode, isFairIn } from "../healing.ts"
+import { newRowStateChecker } from "../memo/judges.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { EnabledStep } from "../model.ts"
 import { type AfterHealing, always, type Property } from "../property.ts"
 import type { BoundHit } from "../report.ts"
-import { hit } from "../verdict.ts"
-import { command, ordinalsOf, statesOf } from "./commands.ts"
-import type { Breach } from "./confirm.ts"
+import { newBoundHit } from "../verdict.ts"
+import { readStates, sendCommand, tracePathToState } from "./commands.ts"
+import type { UnconfirmedViolation } from "./confirm.ts"
 import { newFairGraph } from "./fair-graph.ts"
 import { newFairRuns } from "./fair-runs.ts"
 import { healRow } from "./heal-row.ts"
-import { stepsOfPath } from "./parts/path.ts"
+import { reconstructSteps } from "./parts/path.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
@@ -22,13 +22,13 @@ export interface LivenessCheck<S> {
    */
   tryOneRunFromEach(first: number, end: number): boolean
   /** Checks every fair run from the states before the number `end`. */
-  judgeAll(end: number): void
+  checkAll(end: number): void
   /**
    * After `tryOneRunFromEach` found a violation: checks every fair run from states on earlier levels, to find out whether
    * a shorter one exists. This stays unknown where memory ran out, since the rows of those states are gone.
    */
   certify(): void
-  readonly found: readonly Breach<S>[]
+  readonly found: readonly UnconfirmedViolation<S>[]
   /** The limit that stopped the checking of fair runs, or null. */
   readonly cut: BoundHit | null
   bytes(): number
@@ -71,8 +71,8 @@ export function newLivenessCheck<S extends object>(
   })
   return {
     tryOneRunFromEach: (first, end) => checks.some((check) => check.tryOneRunFromEach(first, end)),
-    judgeAll(end) {
-      for (const check of checks) if (limits.all || checks.every(({ found }) => found.length === 0)) check.judgeAll(end)
+    checkAll(end) {
+      for (const check of checks) if (limits.all || checks.every(({ found }) => found.length === 0)) check.checkAll(end)
     },
     certify() {
       for (const check of checks) check.certify()
@@ -96,13 +96,13 @@ function newEndingCheck<S extends object>(
   rowModel: RowModel<S>,
   thread: SearchThread<S>,
   board: SharedBoard,
-  { ending, healing }: { readonly ending: Ending; readonly healing: readonly AfterHealing<S>[] },
+  { ending, healing }: { readonly ending: HealingMode; readonly healing: readonly AfterHealing<S>[] },
   { all, maxStates, shouldStop, memoryLeft, onFairStates }: HealingLimits,
 ): LivenessCheck<S> {
-  const found: Breach<S>[] = []
+  const found: UnconfirmedViolation<S>[] = []
   if (healing.length === 0)
-    return { tryOneRunFromEach: () => false, judgeAll: () => {}, certify: () => {}, found, cut: null, bytes: () => 0 }
-  const judge = newRowStateJudge(
+    return { tryOneRunFromEach: () => false, checkAll: () => {}, certify: () => {}, found, cut: null, bytes: () => 0 }
+  const judge = newRowStateChecker(
     healing.map((property) => always<S>({ ...property, broken: (state) => property.broken(state) })),
     rowModel.catalogue,
     rowModel.recorder,
@@ -129,15 +129,15 @@ function newEndingCheck<S extends object>(
   }
 
   function limitHit(): BoundHit | null {
-    if (shouldStop()) return hit("stopped")
-    if (graph.count() > statesMax) return hit("states", statesMax)
+    if (shouldStop()) return newBoundHit("stopped")
+    if (graph.count() > statesMax) return newBoundHit("states", statesMax)
     const needed = graph.bytes() / 2
-    return memoryLeft(needed) < needed ? hit("memory") : null
+    return memoryLeft(needed) < needed ? newBoundHit("memory") : null
   }
 
   function tryOneRunFromEach(first: number, end: number): boolean {
     let levelStart = first
-    for (const state of statesOf(thread, board, first, Math.min(end, triedMax))) {
+    for (const state of readStates(thread, board, first, Math.min(end, triedMax))) {
       // After a resume, several levels come at once. A state whose parent is on this level begins the next one.
       if (state.parent >= levelStart) levelStart = state.global
       share()
@@ -159,12 +159,12 @@ function newEndingCheck<S extends object>(
     const { evaluations } = rowModel.transitions.memo.counts
     if (board.isAlone || evaluations < shared + shareEvery) return
     shared = evaluations
-    command(thread, board, "catchUp")
+    sendCommand(thread, board, "catchUp")
   }
 
-  function judgeAll(end: number): void {
+  function checkAll(end: number): void {
     let row: Int32Array | undefined
-    for (const state of statesOf(thread, board, 0, end)) {
+    for (const state of readStates(thread, board, 0, end)) {
       if (open.length === 0) break
       row = thread.rowOf(state, row)
       const mask = runs.brokenFrom(row)
@@ -178,14 +178,14 @@ function newEndingCheck<S extends object>(
   }
 
   function certify(): void {
-    const [breach] = found
-    if (breach === undefined || tried === undefined || all || thread.store.identity === "fingerprints") return
+    const [candidate] = found
+    if (candidate === undefined || tried === undefined || all || thread.store.identity === "fingerprints") return
     const { index, levelStart } = tried
     statesMax = certifyMax
     open = [index]
     found.length = 0
-    judgeAll(levelStart)
-    if (found.length === 0) found.push({ ...breach, shortest: cut === null ? true : null })
+    checkAll(levelStart)
+    if (found.length === 0) found.push({ ...candidate, shortest: cut === null ? true : null })
   }
 
   function report(
@@ -201,7 +201,7 @@ function newEndingCheck<S extends object>(
       steps.map((step) => rowModel.transitions.steps.list[step] as EnabledStep<S>)
     found.push({
       property: healing[index] as AfterHealing<S>,
-      steps: stepsOfPath(rowModel, undefined, ordinalsOf(thread, board, global)),
+      steps: reconstructSteps(rowModel, undefined, tracePathToState(thread, board, global)),
       healing: named(healed),
       loop: named(loop),
       shortest,
@@ -210,7 +210,7 @@ function newEndingCheck<S extends object>(
 
   return {
     tryOneRunFromEach,
-    judgeAll,
+    checkAll,
     certify,
     found,
     get cut() {

@@ -1,24 +1,24 @@
 import { Expander } from "./expand.ts"
 import { Outbox, ownerOf } from "./outbox.ts"
-import { askEvery, type Loops, type ThreadParts } from "./parts/loops.ts"
-import { grownLayout, newLayout, pack } from "./parts/row-layout.ts"
-import { leastOf, noState } from "./parts/shared-board.ts"
+import { type SearchLoops, stopCheckInterval, type ThreadParts } from "./parts/loops.ts"
+import { growLayout, newLayout, pack } from "./parts/row-layout.ts"
+import { minReported, noState } from "./parts/shared-board.ts"
 import { StateNumbers } from "./parts/state-numbers.ts"
 import { sendStates } from "./parts/state-transfer.ts"
-import { Store } from "./parts/store.ts"
-import { Receiver } from "./receive.ts"
+import { StateStore } from "./parts/store.ts"
+import { StateReceiver } from "./receive.ts"
 
 /**
  * The loops of a search in TypeScript. Each thread stores the states that it owns, and sends the others to their owners. Tests
  * compare the kernel with these loops, and they take over where it cannot run or its memory is full.
  */
-export class MailboxLoops<S extends object> implements Loops {
-  readonly store: Store
+export class MailboxLoops<S extends object> implements SearchLoops {
+  readonly store: StateStore
   readonly stateNumbers: StateNumbers
   readonly #parts: ThreadParts<S>
   readonly #outbox: Outbox
   readonly #expander: Expander<S>
-  readonly #receiver: Receiver<S>
+  readonly #receiver: StateReceiver<S>
   /** The index of the first state that is not expanded. */
   #next = 0
   /** All threads have expanded their states before this number. */
@@ -27,12 +27,12 @@ export class MailboxLoops<S extends object> implements Loops {
   constructor(parts: ThreadParts<S>) {
     const { rowModel, board, me, report, canon, verifier } = parts
     this.#parts = parts
-    this.store = new Store(newLayout(new Int32Array(rowModel.catalogue.slots.length)))
+    this.store = new StateStore(newLayout(new Int32Array(rowModel.catalogue.slots.length)))
     this.stateNumbers = new StateNumbers(board, me, this.store)
     this.#outbox = new Outbox(board, me)
     const { store } = this
     this.#expander = new Expander({ rowModel, store, outbox: this.#outbox, report, canon, verifier })
-    this.#receiver = new Receiver(rowModel, board, me, store, report)
+    this.#receiver = new StateReceiver(rowModel, board, me, store, report)
   }
 
   begin(row: Int32Array): boolean {
@@ -65,7 +65,7 @@ export class MailboxLoops<S extends object> implements Loops {
     for (; this.#next < this.store.count; this.#next += 1) {
       const global = this.stateNumbers.globalOf(this.#next)
       if (global >= end) break
-      const goesOn = this.#next % askEvery < askEvery - 1 || !isStopping()
+      const goesOn = this.#next % stopCheckInterval < stopCheckInterval - 1 || !isStopping()
       if (goesOn && this.#expander.expand(this.#next, global)) continue
       done = global
       break
@@ -78,7 +78,7 @@ export class MailboxLoops<S extends object> implements Loops {
   #receive(): void {
     this.#parts.sharedFacts?.catchUp()
     this.#receiver.receive()
-    this.#expanded = leastOf(this.#parts.board, "expandedTo")
+    this.#expanded = minReported(this.#parts.board, "expandedTo")
     this.#parts.report.set("isHeapFull", this.#parts.heap?.isNearlyFull() ? 1 : 0)
   }
 
@@ -99,7 +99,7 @@ export class MailboxLoops<S extends object> implements Loops {
   relayout(): void {
     const { slots } = this.#parts.rowModel.catalogue
     const old = this.store.layout
-    const layout = grownLayout(
+    const layout = growLayout(
       old,
       slots.map(({ list }) => list.length),
     )

@@ -1,6 +1,6 @@
-import { command } from "./commands.ts"
+import { sendCommand } from "./commands.ts"
 import { sliceStates } from "./parts/loops.ts"
-import { mostOf, type SharedBoard, sumOf } from "./parts/shared-board.ts"
+import { maxReported, type SharedBoard, sumReported } from "./parts/shared-board.ts"
 import { leaveKernel } from "./state-loader.ts"
 import type { SearchThread } from "./thread.ts"
 
@@ -12,9 +12,9 @@ const movingCost = 1.5
 /** Gives components the bits that the last round lacked. Returns false where the kernel has no room for another round. */
 export function prepareRound<S extends object>(thread: SearchThread<S>, board: SharedBoard): boolean {
   const { kernel } = thread
-  const needsBits = sumOf(board, "needsBits") > 0
+  const needsBits = sumReported(board, "needsBits") > 0
   if (kernel?.hasRoom(needsBits ? kernel.nextLayout() : kernel.store.layout) === false) return false
-  if (needsBits) command(thread, board, "relayout")
+  if (needsBits) sendCommand(thread, board, "relayout")
   return true
 }
 
@@ -31,10 +31,10 @@ export function makeRoom<S extends object>(
 ): boolean {
   /** Whether so many bytes are free, if necessary after all threads have collected their garbage. */
   function has(needed: number): boolean {
-    const isEnough = () => mostOf(board, "isHeapFull") === 0 && memoryLeft(needed) >= needed
+    const isEnough = () => maxReported(board, "isHeapFull") === 0 && memoryLeft(needed) >= needed
     if (isEnough()) return true
     if (board.threads === 1) return false
-    command(thread, board, "collectGarbage")
+    sendCommand(thread, board, "collectGarbage")
     return isEnough()
   }
 
@@ -51,6 +51,6 @@ export function makeRoom<S extends object>(
   if (canGrow()) return true
   if (thread.store.identity === "fingerprints") return false
   beforeFingerprints()
-  command(thread, board, "forgetRows")
+  sendCommand(thread, board, "forgetRows")
   return canGrow()
 }

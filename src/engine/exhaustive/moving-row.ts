@@ -1,7 +1,7 @@
-import type { Values } from "../memo/catalogue.ts"
+import type { ComponentValues } from "../memo/catalogue.ts"
 import { withSlots } from "../memo/row-capacity.ts"
-import { grownLayout, pack } from "./parts/row-layout.ts"
-import type { Store } from "./parts/store.ts"
+import { growLayout, pack } from "./parts/row-layout.ts"
+import type { StateStore } from "./parts/store.ts"
 
 /**
  * One state of a store at a time: as a row, packed, and hashed. States that are visited one after another differ in few
@@ -13,10 +13,10 @@ export class MovingRow {
   #packed: Int32Array
   #low = 0
   #high = 0
-  readonly #store: Store
-  readonly #slots: readonly Values[]
+  readonly #store: StateStore
+  readonly #slots: readonly ComponentValues[]
 
-  constructor(store: Store, slots: readonly Values[]) {
+  constructor(store: StateStore, slots: readonly ComponentValues[]) {
     this.#store = store
     this.#slots = slots
     this.row = new Int32Array(slots.length)
@@ -70,7 +70,7 @@ export class MovingRow {
   }
 
   #setUnpacked(slot: number, value: number): void {
-    const { low, high } = this.#slots[slot] as Values
+    const { low, high } = this.#slots[slot] as ComponentValues
     const old = this.row[slot] as number
     this.#low ^= (low[old] as number) ^ (low[value] as number)
     this.#high ^= (high[old] as number) ^ (high[value] as number)
@@ -79,7 +79,7 @@ export class MovingRow {
 
   #relayout(): void {
     const counts = this.#slots.map(({ list }) => list.length)
-    const layout = grownLayout(this.#store.layout, counts)
+    const layout = growLayout(this.#store.layout, counts)
     this.#store.relayout(layout)
     this.#packed = new Int32Array(layout.words)
     pack(layout, this.row, this.#packed, 0)

@@ -1,4 +1,4 @@
-import { type Layout, repack } from "./parts/row-layout.ts"
+import { type RowLayout, repack } from "./parts/row-layout.ts"
 import { enlarge, head, type SharedBoard } from "./parts/shared-board.ts"
 
 /** The mailboxes into which one thread writes, one for each receiver. */
@@ -27,7 +27,7 @@ export class Outbox {
    * Makes room for so many states in every mailbox. Returns false where one of them is so full that the round should end. Also
    * remembers how full they are, for `takeBack`.
    */
-  hasRoomFor(states: number, { words }: Layout): boolean {
+  hasRoomFor(states: number, { words }: RowLayout): boolean {
     const more = states * (head.words + words)
     for (let to = 0; to < this.#boxes.length; to += 1) {
       const filled = this.#filled[to] as number
@@ -80,7 +80,7 @@ export class Outbox {
   }
 
   /** Converts the rows that were not read yet to another layout. */
-  relayout(from: Layout, to: Layout): void {
+  relayout(from: RowLayout, to: RowLayout): void {
     this.compact()
     const step = { from: head.words + from.words, to: head.words + to.words, head: head.words }
     for (const receiver of this.#boxes.keys()) {

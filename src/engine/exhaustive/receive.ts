@@ -1,10 +1,10 @@
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
-import type { Canon } from "./parts/canon.ts"
+import type { Canonicaliser } from "./parts/canon.ts"
 import {
   enlarge,
   head,
-  leastOf,
+  minReported,
   noState,
   ordinalBits,
   ordinalMask,
@@ -12,21 +12,21 @@ import {
   updateMailboxes,
 } from "./parts/shared-board.ts"
 import type { StateNumbers } from "./parts/state-numbers.ts"
-import type { Store } from "./parts/store.ts"
+import type { StateStore } from "./parts/store.ts"
 import { isBefore, type ThreadReport } from "./parts/thread-report.ts"
 
 /** Reads the states that were sent to this thread, stores those that are new, and checks them. */
-export class Receiver<S extends object> {
+export class StateReceiver<S extends object> {
   readonly #rowModel: RowModel<S>
   readonly #board: SharedBoard
   readonly #me: number
-  readonly #store: Store
+  readonly #store: StateStore
   readonly #report: ThreadReport
   #row: Int32Array = new Int32Array(0)
   /** The value of `maxOutDegree` before the last round. */
   #maxOutDegreeBefore = 0
 
-  constructor(rowModel: RowModel<S>, board: SharedBoard, me: number, store: Store, report: ThreadReport) {
+  constructor(rowModel: RowModel<S>, board: SharedBoard, me: number, store: StateStore, report: ThreadReport) {
     this.#rowModel = rowModel
     this.#board = board
     this.#me = me
@@ -42,7 +42,7 @@ export class Receiver<S extends object> {
     const { mailboxes, threads, fresh } = this.#board
     const taken = this.#board.taken[this.#me] as Int32Array
     const size = head.words + this.#store.layout.words
-    const limit = leastOf(this.#board, "expandedTo")
+    const limit = minReported(this.#board, "expandedTo")
     updateMailboxes(this.#board, this.#me)
     const keys = threads === 1 ? undefined : enlarge(fresh, this.#me, (this.#unreadWords() / size) * 2)
     let freshCount = 0
@@ -67,7 +67,7 @@ export class Receiver<S extends object> {
       freshCount += 1
       if (this.#rowModel.invariants.length === 0) continue
       this.#unpack(this.#store.count - 1)
-      this.#report.judgeState(this.#rowModel, this.#row, parent, ordinal)
+      this.#report.checkState(this.#rowModel, this.#row, parent, ordinal)
     }
     this.#report.set("newStates", freshCount)
     this.#report.set("maxOutDegree", maxOutDegree)
@@ -130,7 +130,7 @@ export class Receiver<S extends object> {
   }
 
   /** Removes from the counts what came after a transition in the last round, as if the search had ended there. */
-  cutAfter(parent: number, ordinal: number, canon: Canon | undefined): void {
+  cutAfter(parent: number, ordinal: number, canon: Canonicaliser | undefined): void {
     const { threads, mailboxes } = this.#board
     const taken = this.#board.taken[this.#me] as Int32Array
     const size = head.words + this.#store.layout.words
@@ -157,7 +157,7 @@ export class Receiver<S extends object> {
   }
 
   /** How many states a row represents. */
-  #orbitOf(index: number, canon: Canon | undefined): number {
+  #orbitOf(index: number, canon: Canonicaliser | undefined): number {
     if (canon === undefined) return 1
     this.#unpack(index)
     return canon.canonise(this.#row)

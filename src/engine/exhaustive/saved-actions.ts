@@ -1,7 +1,7 @@
 import type { RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
-import { anotherSearch, type Header, savedIdentity } from "./checkpoint-header.ts"
-import { statesOf } from "./commands.ts"
+import { type CheckpointHeader, otherSearchError, parseSavedIdentity } from "./checkpoint-header.ts"
+import { readStates } from "./commands.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
 
@@ -9,16 +9,16 @@ import type { SearchThread } from "./thread.ts"
  * A model with its actions in the order of some names, and the other actions after them. A saved state refers to a transition
  * of its parent by position. So a search continues in the order in which it began.
  */
-export function inOrderOf<S extends object>(model: Model<S>, names: readonly string[]): Model<S> {
+export function reorderActions<S extends object>(model: Model<S>, names: readonly string[]): Model<S> {
   const rankOf = ({ name }: { readonly name: string }) => (names.includes(name) ? names.indexOf(name) : names.length)
   return { ...model, actions: model.actions.toSorted((a, b) => rankOf(a) - rankOf(b)) }
 }
 
 /** The counts of a saved search for the actions of a model. Fails with FILE where it took an action that the model lacks. */
-export function countsByName<S extends object>({ actions }: Model<S>, header: Header): readonly number[] {
-  const saved = savedIdentity(header).actions
+export function remapCounts<S extends object>({ actions }: Model<S>, header: CheckpointHeader): readonly number[] {
+  const saved = parseSavedIdentity(header).actions
   const names = actions.map(({ name }) => name)
-  if (saved.some((name, at) => header.counts[at] !== 0 && !names.includes(name))) throw anotherSearch()
+  if (saved.some((name, at) => header.counts[at] !== 0 && !names.includes(name))) throw otherSearchError()
   return [...names.map((name) => header.counts[saved.indexOf(name)] ?? 0), ...header.counts.slice(saved.length)]
 }
 
@@ -27,11 +27,11 @@ export function checkNewActions<S extends object>(
   { transitions }: RowModel<S>,
   thread: SearchThread<S>,
   board: SharedBoard,
-  header: Header,
+  header: CheckpointHeader,
 ): void {
-  const saved = savedIdentity(header).actions
+  const saved = parseSavedIdentity(header).actions
   const queries = transitions.queriesOf(({ name }) => !saved.includes(name))
   if (queries.length === 0) return
-  for (const state of statesOf(thread, board, 0, header.position.expanded))
-    if (transitions.find(thread.rowOf(state), queries) > 0) throw anotherSearch()
+  for (const state of readStates(thread, board, 0, header.position.expanded))
+    if (transitions.find(thread.rowOf(state), queries) > 0) throw otherSearchError()
 }

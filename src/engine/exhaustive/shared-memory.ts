@@ -1,15 +1,21 @@
 import { QuorateError } from "../../support/errors.ts"
 import { newSharedKernel, type SharedKernel } from "./kernel/shared-kernel.ts"
-import { boardOf, initialised, type Room, type SharedBoard, type Sizes } from "./parts/shared-board.ts"
-import { type Meeting, newMeetingPlace } from "./parts/shared-meeting.ts"
-import { newSharedWords, wordsOf } from "./parts/shared-words.ts"
+import {
+  allocateBoard,
+  type BoardSizes,
+  initialiseBoard,
+  type SharedBoard,
+  type WordAllocator,
+} from "./parts/shared-board.ts"
+import { newBarrierMemory, type ThreadBarrier } from "./parts/shared-meeting.ts"
+import { newSharedWords, viewWords } from "./parts/shared-words.ts"
 
 /** The shared memory of a search, as the caller passes it to each thread. */
 export interface SharedMemory {
-  readonly sizes: Sizes
+  readonly sizes: BoardSizes
   /** The names of the actions, in the order in which all threads must number them. */
   readonly actions: readonly string[]
-  /** The buffers of the board, in the order in which `boardOf` allocates them. */
+  /** The buffers of the board, in the order in which `allocateBoard` allocates them. */
   readonly rooms: readonly SharedArrayBuffer[]
   /** Absent where the search runs without the kernel. */
   readonly kernel?: SharedKernel | undefined
@@ -29,23 +35,27 @@ const numbersWords = 2 ** 28
 const factsWords = 2 ** 25
 
 /** Fails with MEMORY where there is too little for so many threads. */
-export function newSharedMemory(sizes: Sizes, kernelBytes?: number, actions: readonly string[] = []): SharedMemory {
+export function newSharedMemory(
+  sizes: BoardSizes,
+  kernelBytes?: number,
+  actions: readonly string[] = [],
+): SharedMemory {
   const rooms: SharedArrayBuffer[] = []
   const bufferOf = (first: number, most?: number) => newSharedWords(first, most).buffer as SharedArrayBuffer
-  const room: Room = (first, most) => {
+  const room: WordAllocator = (first, most) => {
     const buffer = bufferOf(first, most)
     rooms.push(buffer)
-    return wordsOf(buffer)
+    return viewWords(buffer)
   }
   try {
-    initialised(boardOf(sizes, room, { isStopping: () => false, waitForAll: () => {} }))
+    initialiseBoard(allocateBoard(sizes, room, { isStopping: () => false, waitForAll: () => {} }))
     return {
       sizes,
       actions,
       rooms,
       numbers: bufferOf(firstLogWords, numbersWords),
       facts: Array.from({ length: sizes.threads }, () => bufferOf(firstLogWords, factsWords)),
-      ...newMeetingPlace(sizes.threads),
+      ...newBarrierMemory(sizes.threads),
       kernel: newSharedKernel(sizes.threads, kernelBytes),
     }
   } catch (error) {
@@ -57,7 +67,7 @@ export function newSharedMemory(sizes: Sizes, kernelBytes?: number, actions: rea
 }
 
 /** The board for one of the threads. */
-export function boardIn({ sizes, rooms }: SharedMemory, meeting: Meeting): SharedBoard {
+export function attachBoard({ sizes, rooms }: SharedMemory, barrier: ThreadBarrier): SharedBoard {
   let next = 0
-  return boardOf(sizes, () => wordsOf(rooms[next++] as SharedArrayBuffer), meeting)
+  return allocateBoard(sizes, () => viewWords(rooms[next++] as SharedArrayBuffer), barrier)
 }

@@ -1,4 +1,4 @@
-import { command } from "./commands.ts"
+import { sendCommand } from "./commands.ts"
 import type { Crew } from "./options.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
@@ -12,10 +12,10 @@ const preparation = 2
 const copying = 1 / 8
 
 /** When the other threads join. */
-export type Joining = Pick<Crew, "joinsAt" | "isOverdue">
+export type JoinPolicy = Pick<Crew, "joinsAt" | "isOverdue">
 
 /** Decides how long the first thread works alone. Work is counted in states. */
-export interface Solo {
+export interface SoloPhase {
   onLevel(): void
   beforeSlice(expanded: number, levelEnd: number): void
 }
@@ -25,13 +25,13 @@ export interface Solo {
  * while, and whose levels are still large, or in one that is overdue. Where memory lacks for the copies, the first
  * thread stays alone.
  */
-export function newSolo<S extends object>(
+export function newSoloPhase<S extends object>(
   thread: SearchThread<S>,
   board: SharedBoard,
   counts: { readonly evaluations: number },
-  { joinsAt = 0, isOverdue }: Joining,
+  { joinsAt = 0, isOverdue }: JoinPolicy,
   memoryLeft: (needed: number) => number,
-): Solo {
+): SoloPhase {
   let evaluationsBeforeLevel = 0
   let endsAt = Number.POSITIVE_INFINITY
   board.isAlone = thread.kernel !== undefined && board.threads > 1 && joinsAt > 0
@@ -58,8 +58,8 @@ export function newSolo<S extends object>(
       if (isOverdue?.() === true) endsAt = Math.min(endsAt, done * (1 + copying))
       if (!wasPlanned && Number.isFinite(endsAt)) {
         staysAlone = !hasRoomForCopies()
-        if (!staysAlone) command(thread, board, "prepare")
-      } else if (done >= endsAt) command(thread, board, "join", expanded, thread.store.layout.words)
+        if (!staysAlone) sendCommand(thread, board, "prepare")
+      } else if (done >= endsAt) sendCommand(thread, board, "join", expanded, thread.store.layout.words)
     },
   }
 }

@@ -1,10 +1,10 @@
 import type { RowModel } from "../memo/row-model.ts"
-import type { Position } from "./checkpoint-header.ts"
-import { damaged, type Header } from "./checkpoint-header.ts"
-import { statesOf } from "./commands.ts"
-import type { Canon } from "./parts/canon.ts"
-import { canonical, isSame, rowAfter, transitionsOf } from "./parts/path.ts"
-import { type SharedBoard, sumOf } from "./parts/shared-board.ts"
+import type { SearchPosition } from "./checkpoint-header.ts"
+import { type CheckpointHeader, cannotResumeError } from "./checkpoint-header.ts"
+import { readStates } from "./commands.ts"
+import type { Canonicaliser } from "./parts/canon.ts"
+import { canonicaliseRow, isSameRow, listTransitions, rowAfter } from "./parts/path.ts"
+import { type SharedBoard, sumReported } from "./parts/shared-board.ts"
 import { newStateLoader } from "./state-loader.ts"
 import type { SearchThread } from "./thread.ts"
 
@@ -17,22 +17,24 @@ const checked = { first: 20, others: 40 } as const
  */
 export function spotCheck<S extends object>(
   rowModel: RowModel<S>,
-  canon: Canon | undefined,
+  canon: Canonicaliser | undefined,
   thread: SearchThread<S>,
   board: SharedBoard,
-  { position, components }: Pick<Header, "position" | "components">,
+  { position, components }: Pick<CheckpointHeader, "position" | "components">,
 ): void {
   const { expanded, distinct } = position
   const successors = (row: Int32Array): readonly Int32Array[] =>
-    transitionsOf(rowModel, row).map((transition) => canonical(rowModel, canon, rowAfter(rowModel, row, transition)))
+    listTransitions(rowModel, row).map((transition) =>
+      canonicaliseRow(rowModel, canon, rowAfter(rowModel, row, transition)),
+    )
   const read = (global: number) =>
-    [...statesOf(thread, board, global, global + 1)].map((sent) => ({ ...sent, row: thread.rowOf(sent) }))
+    [...readStates(thread, board, global, global + 1)].map((sent) => ({ ...sent, row: thread.rowOf(sent) }))
   const hasKnownValues = (row: Int32Array): boolean =>
     row.every((value, slot) => value < (components[slot]?.values.length ?? 1))
 
   const leadsTo = (from: Int32Array, ordinal: number, row: Int32Array): boolean => {
     const next = successors(from)[ordinal]
-    return next !== undefined && isSame(next, row)
+    return next !== undefined && isSameRow(next, row)
   }
   const isReached = (global: number): boolean =>
     read(global).every(({ parent, ordinal, row }) => read(parent).every((from) => leadsTo(from.row, ordinal, row)))
@@ -41,16 +43,18 @@ export function spotCheck<S extends object>(
   const next = numbers
     .filter((global) => global < expanded)
     .flatMap((global) => read(global).flatMap(({ row }) => successors(row)))
-  if (!numbers.every((global) => global === 0 || isReached(global)) || !next.every(hasKnownValues)) throw changed()
+  if (!numbers.every((global) => global === 0 || isReached(global)) || !next.every(hasKnownValues))
+    throw modelChangedError()
   const loader = newStateLoader(thread, board)
   for (const row of next) loader.add(distinct, 0, 0, row)
   loader.end()
-  if (sumOf(board, "states") !== distinct) throw changed()
+  if (sumReported(board, "states") !== distinct) throw modelChangedError()
 }
 
-const changed = () => damaged("the model has changed since then, and its states are no longer the same")
+const modelChangedError = () =>
+  cannotResumeError("the model has changed since then, and its states are no longer the same")
 
-function numbersToCheck({ distinct }: Position): readonly number[] {
+function numbersToCheck({ distinct }: SearchPosition): readonly number[] {
   const first = Array.from({ length: Math.min(checked.first, distinct) }, (_, index) => index)
   const others = Array.from({ length: checked.others }, (_, index) => Math.floor((distinct * index) / checked.others))
   return [...new Set([...first, ...others])]

@@ -1,5 +1,5 @@
 import { invariant } from "../../support/errors.ts"
-import { command } from "./commands.ts"
+import { sendCommand } from "./commands.ts"
 import { unpack } from "./parts/row-layout.ts"
 import type { SharedBoard } from "./parts/shared-board.ts"
 import type { SearchThread } from "./thread.ts"
@@ -15,7 +15,7 @@ export function newStateLoader<S extends object>(thread: SearchThread<S>, board:
   const { mailboxes } = thread
   function end(): void {
     if (thread.kernel !== undefined) return
-    command(thread, board, "load")
+    sendCommand(thread, board, "load")
     mailboxes.makeRoom()
   }
   mailboxes.makeRoom()
@@ -33,7 +33,7 @@ export function newStateLoader<S extends object>(thread: SearchThread<S>, board:
 export function leaveKernel<S extends object>(thread: SearchThread<S>, board: SharedBoard, expanded: number): void {
   const table = thread.kernel?.store
   invariant(table?.identity === "rows", "only states with rows can leave the kernel")
-  command(thread, board, "leaveKernel")
+  sendCommand(thread, board, "leaveKernel")
   const loader = newStateLoader(thread, board)
   const row = new Int32Array(thread.store.layout.word.length)
   for (let state = 0; state < table.count; state += 1) {
@@ -42,5 +42,5 @@ export function leaveKernel<S extends object>(thread: SearchThread<S>, board: Sh
     loader.add(state, parent, ordinal, row)
   }
   loader.end()
-  command(thread, board, "resumeAt", expanded)
+  sendCommand(thread, board, "resumeAt", expanded)
 }

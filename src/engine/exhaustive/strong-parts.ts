@@ -1,8 +1,8 @@
 import { newIntList } from "../memo/int-list.ts"
-import type { Edge } from "./fair-graph.ts"
+import type { FairEdge } from "./fair-graph.ts"
 
 /** Finds the strongly connected components (SCCs) of a graph. Each is found after all components that can be reached from it. */
-export interface StrongParts {
+export interface SccFinder {
   /** Finds the components that can be reached from a state. Returns false where `mayGoOn` stopped it. */
   visit(root: number): boolean
 }
@@ -11,43 +11,43 @@ export interface StrongParts {
  * Tarjan's algorithm (1972) without recursion. `edges` is called once for each state. `onComponent` gets the states of a
  * component and their edges.
  */
-export function newStrongParts(
-  edges: (index: number) => readonly Edge[],
-  onPart: (states: readonly number[], edgesOf: (state: number) => readonly Edge[]) => void,
+export function newSccFinder(
+  edges: (index: number) => readonly FairEdge[],
+  onComponent: (states: readonly number[], edgesOf: (state: number) => readonly FairEdge[]) => void,
   mayGoOn: () => boolean = () => true,
-): StrongParts {
+): SccFinder {
   const order = newIntList()
-  const least = newIntList()
-  const open: number[] = []
-  const path: { readonly state: number; readonly edges: readonly Edge[]; at: number }[] = []
-  const edgesOfOpen = new Map<number, readonly Edge[]>()
+  const lowLink = newIntList()
+  const stack: number[] = []
+  const path: { readonly state: number; readonly edges: readonly FairEdge[]; at: number }[] = []
+  const edgesOnStack = new Map<number, readonly FairEdge[]>()
   let clock = 0
 
   function enter(state: number): void {
     while (order.length <= state) {
       order.add(0)
-      least.add(0)
+      lowLink.add(0)
     }
     clock += 1
     order.all[state] = clock
-    least.all[state] = clock
-    open.push(state)
+    lowLink.all[state] = clock
+    stack.push(state)
     const found = edges(state)
-    edgesOfOpen.set(state, found)
+    edgesOnStack.set(state, found)
     path.push({ state, edges: found, at: 0 })
   }
 
   const lower = (state: number, to: number): void => {
-    if (to < (least.all[state] as number)) least.all[state] = to
+    if (to < (lowLink.all[state] as number)) lowLink.all[state] = to
   }
 
   function leave(state: number): void {
-    if (least.all[state] !== order.all[state]) return
-    const part = open.splice(open.lastIndexOf(state))
-    onPart(part, (member) => edgesOfOpen.get(member) ?? [])
-    for (const member of part) {
-      least.all[member] = closed
-      edgesOfOpen.delete(member)
+    if (lowLink.all[state] !== order.all[state]) return
+    const component = stack.splice(stack.lastIndexOf(state))
+    onComponent(component, (member) => edgesOnStack.get(member) ?? [])
+    for (const member of component) {
+      lowLink.all[member] = closed
+      edgesOnStack.delete(member)
     }
   }
 
@@ -61,11 +61,11 @@ export function newStrongParts(
       if (edge === undefined) {
         path.pop()
         const above = path.at(-1)
-        const reached = least.all[top.state] as number
+        const reached = lowLink.all[top.state] as number
         leave(top.state)
-        if (above !== undefined && least.all[top.state] !== closed) lower(above.state, reached)
+        if (above !== undefined && lowLink.all[top.state] !== closed) lower(above.state, reached)
       } else if (edge.to >= order.length || order.all[edge.to] === 0) enter(edge.to)
-      else if (least.all[edge.to] !== closed) lower(top.state, order.all[edge.to] as number)
+      else if (lowLink.all[edge.to] !== closed) lower(top.state, order.all[edge.to] as number)
     }
     return true
   }

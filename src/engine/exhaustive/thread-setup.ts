@@ -1,29 +1,29 @@
 import { OtherThreadFailed } from "../../support/errors.ts"
-import { affordable } from "../budgets.ts"
+import { withoutUnbudgetedActions } from "../budgets.ts"
 import { newRowModel, type RowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import { runCommands } from "./commands.ts"
 import { newSharedKernel } from "./kernel/shared-kernel.ts"
 import type { ExhaustiveOptions } from "./options.ts"
-import { type Canon, newCanon } from "./parts/canon.ts"
-import type { Heap } from "./parts/loops.ts"
-import { newBoard, type SharedBoard, type Sizes } from "./parts/shared-board.ts"
+import { type Canonicaliser, newCanonicaliser } from "./parts/canon.ts"
+import type { ThreadHeap } from "./parts/loops.ts"
+import { type BoardSizes, newBoard, type SharedBoard } from "./parts/shared-board.ts"
 import { shareFacts } from "./parts/shared-facts.ts"
-import { sharedLog } from "./parts/shared-log.ts"
-import { fail, newMeeting } from "./parts/shared-meeting.ts"
+import { openSharedLog } from "./parts/shared-log.ts"
+import { newBarrier, recordFailure } from "./parts/shared-meeting.ts"
 import { shareNumbers } from "./parts/shared-numbers.ts"
-import { wordsOf } from "./parts/shared-words.ts"
+import { viewWords } from "./parts/shared-words.ts"
 import { symmetriesOf } from "./parts/symmetry.ts"
 import { ThreadReport } from "./parts/thread-report.ts"
 import { newVerifier } from "./parts/verify.ts"
-import { inOrderOf } from "./saved-actions.ts"
-import { boardIn, type SharedMemory } from "./shared-memory.ts"
+import { reorderActions } from "./saved-actions.ts"
+import { attachBoard, type SharedMemory } from "./shared-memory.ts"
 import { SearchThread } from "./thread.ts"
 
 interface ThreadSetup<S extends object> {
   readonly rowModel: RowModel<S>
-  readonly canon: Canon | undefined
+  readonly canon: Canonicaliser | undefined
   readonly board: SharedBoard
   readonly thread: SearchThread<S>
 }
@@ -31,14 +31,14 @@ interface ThreadSetup<S extends object> {
 /** The options that every thread has to know. */
 export interface MemberOptions extends Pick<ExhaustiveOptions, "symmetry" | "verify"> {
   /** The heap of the calling thread. Without it, the search does not notice that the heap is nearly full. */
-  readonly heap?: Heap
+  readonly heap?: ThreadHeap
 }
 
 export function sizesOf<S extends object>(
   { actions }: Model<S>,
   properties: readonly Property<S>[],
   threads: number,
-): Sizes {
+): BoardSizes {
   return { threads, properties: properties.length + 1, actions: actions.length }
 }
 
@@ -57,23 +57,23 @@ export function setUpThread<S extends object>(
   me: number,
 ): ThreadSetup<S> {
   const rowModel = newRowModel(model, properties)
-  const memos = [rowModel.transitions.memo, rowModel.stateJudge, rowModel.stepJudge.memo]
+  const memos = [rowModel.transitions.memo, rowModel.stateChecker, rowModel.stepChecker.memo]
   for (const memo of memos) memo.evaluatesTwice = verify
-  const meeting = memory && newMeeting(memory, memory.sizes.threads, shouldStop)
+  const barrier = memory && newBarrier(memory, memory.sizes.threads, shouldStop)
   const board =
-    memory === undefined || meeting === undefined
+    memory === undefined || barrier === undefined
       ? newBoard(sizesOf(model, properties, 1), shouldStop ?? (() => false))
-      : boardIn(memory, meeting)
+      : attachBoard(memory, barrier)
   const sharedFacts =
     memory === undefined
       ? undefined
       : shareFacts(
           memos,
-          memory.facts.map(wordsOf),
+          memory.facts.map(viewWords),
           me,
-          shareNumbers(rowModel.catalogue, sharedLog(wordsOf(memory.numbers), meeting?.checkOthers)),
+          shareNumbers(rowModel.catalogue, openSharedLog(viewWords(memory.numbers), barrier?.checkOthers)),
         )
-  const canon = symmetry ? newCanon(rowModel.catalogue, symmetriesOf(model)) : undefined
+  const canon = symmetry ? newCanonicaliser(rowModel.catalogue, symmetriesOf(model)) : undefined
   const parts = {
     rowModel,
     board,
@@ -103,9 +103,15 @@ export function joinSearch<S extends object>(
   me: number,
 ): void {
   try {
-    const { thread, board } = setUpThread(inOrderOf(affordable(model), memory.actions), properties, options, memory, me)
+    const { thread, board } = setUpThread(
+      reorderActions(withoutUnbudgetedActions(model), memory.actions),
+      properties,
+      options,
+      memory,
+      me,
+    )
     runCommands(thread, board)
   } catch (error) {
-    if (!(error instanceof OtherThreadFailed)) fail(memory, error)
+    if (!(error instanceof OtherThreadFailed)) recordFailure(memory, error)
   }
 }

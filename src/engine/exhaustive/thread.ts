@@ -1,9 +1,9 @@
 import { KernelLoops } from "./kernel/kernel-loops.ts"
 import type { SharedKernel } from "./kernel/shared-kernel.ts"
 import { MailboxLoops } from "./mailbox-loops.ts"
-import type { Loops, ThreadParts } from "./parts/loops.ts"
+import type { SearchLoops, ThreadParts } from "./parts/loops.ts"
 import { unpack } from "./parts/row-layout.ts"
-import { leastOf } from "./parts/shared-board.ts"
+import { minReported } from "./parts/shared-board.ts"
 import type { SentState } from "./parts/state-transfer.ts"
 
 /** One thread of a search. It uses the kernel as long as there is one, and the loops in TypeScript otherwise. */
@@ -20,11 +20,11 @@ export class SearchThread<S extends object> {
     this.kernel = shared && new KernelLoops(parts, shared)
   }
 
-  get loops(): Loops {
+  get loops(): SearchLoops {
     return this.kernel ?? this.mailboxes
   }
 
-  get store(): Loops["store"] {
+  get store(): SearchLoops["store"] {
     return this.loops.store
   }
 
@@ -37,7 +37,7 @@ export class SearchThread<S extends object> {
     if (!this.loops.begin(row)) return
     report.addToSum("represented", orbit)
     report.set("states", 1)
-    report.judgeState(rowModel, row, -1, 0)
+    report.checkState(rowModel, row, -1, 0)
   }
 
   /** A thread that works alone need not publish its answers. It calls this before it works with others. */
@@ -51,12 +51,12 @@ export class SearchThread<S extends object> {
     sharedFacts?.catchUp()
     for (const [index, { kind }] of rowModel.stepProperties.entries())
       if (kind === "sometimes" && report.isFoundBefore(rowModel.invariants.length + index, this.#expanded))
-        rowModel.stepJudge.retire(index)
+        rowModel.stepChecker.retire(index)
   }
 
   round(end: number, known: number): void {
     this.loops.round(end, known)
-    this.#expanded = leastOf(this.#parts.board, "expandedTo")
+    this.#expanded = minReported(this.#parts.board, "expandedTo")
   }
 
   collectGarbage(): void {

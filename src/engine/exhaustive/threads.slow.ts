@@ -9,8 +9,8 @@ import type { ExhaustiveReport } from "../report.ts"
 import { exhaustive } from "./exhaustive.ts"
 import type { Crew, ExhaustiveOptions } from "./options.ts"
 import { noState, reportFields, type SharedBoard } from "./parts/shared-board.ts"
-import { newMeeting } from "./parts/shared-meeting.ts"
-import { boardIn, type SharedMemory } from "./shared-memory.ts"
+import { newBarrier } from "./parts/shared-meeting.ts"
+import { attachBoard, type SharedMemory } from "./shared-memory.ts"
 
 const helpers = startHelpers(2)
 afterAll(() => helpers.end())
@@ -118,7 +118,7 @@ test.each([
   const given = helpers.crew(2, source, {}).crew as Crew
   let board = {} as SharedBoard
   const start: Crew["start"] = (memory, properties) => {
-    board = boardIn(memory, newMeeting(memory, 2))
+    board = attachBoard(memory, newBarrier(memory, 2))
     given.start(memory, properties)
   }
   const crew = { ...given, start, joinsAt, isOverdue }

@@ -1,5 +1,5 @@
 import { sameData } from "../data.ts"
-import type { Readers } from "./readers.ts"
+import type { ReadTracker } from "./readers.ts"
 
 /** Derived values are the first so many readers. Further ones are computed at each call. */
 export const derivedMax = 32
@@ -17,12 +17,12 @@ interface Derived<S> {
 
 /** Keeps the results of the functions that `derived` has marked. */
 export class DerivedValues<S> {
-  readonly #readers: Readers
+  readonly #readers: ReadTracker
   readonly #view: S
   readonly #list: Derived<S>[] = []
   readonly #byFunction = new Map<unknown, Derived<S>>()
 
-  constructor(readers: Readers, view: S) {
+  constructor(readers: ReadTracker, view: S) {
     this.#readers = readers
     this.#view = view
   }

@@ -1,6 +1,6 @@
 import type { Action, EnabledStep, Model } from "../model.ts"
-import { enabledOf, isEnabled, staticStepsOf } from "../walk.ts"
-import type { Readers } from "./readers.ts"
+import { isEnabled, listEnabledSteps, staticStepsOf } from "../walk.ts"
+import type { ReadTracker } from "./readers.ts"
 
 /**
  * The number of readers that an action needs: one for each choice, or a single one where the choices depend on the
@@ -12,7 +12,7 @@ export const readerCount = <S>({ choices }: Action<S>): number => (typeof choice
 export class TrackedSteps<S extends object> {
   readonly #actions: readonly Action<S>[]
   readonly #view: S
-  readonly #readers: Readers
+  readonly #readers: ReadTracker
   /** By action: its first reader, and how many of its steps are enabled. */
   readonly #firsts: Int32Array
   readonly #counts: Int32Array
@@ -23,7 +23,7 @@ export class TrackedSteps<S extends object> {
   readonly #lists: (readonly EnabledStep<S>[] | null)[]
 
   /** The readers of the actions are numbered from `first`. */
-  constructor({ actions }: Model<S>, view: S, readers: Readers, first: number) {
+  constructor({ actions }: Model<S>, view: S, readers: ReadTracker, first: number) {
     this.#actions = actions
     this.#view = view
     this.#readers = readers
@@ -63,7 +63,7 @@ export class TrackedSteps<S extends object> {
   #run(action: number, reader: number): void {
     const step = this.#steps[reader]
     if (step == null) {
-      const steps = enabledOf([this.#actions[action] as Action<S>], this.#view)
+      const steps = listEnabledSteps([this.#actions[action] as Action<S>], this.#view)
       this.#lists[action] = steps
       this.#counts[action] = steps.length
       return

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import { Readers } from "./readers.ts"
+import { ReadTracker } from "./readers.ts"
 
-function runStale(readers: Readers, from: number, end: number, read?: (reader: number) => void): readonly number[] {
+function runStale(readers: ReadTracker, from: number, end: number, read?: (reader: number) => void): readonly number[] {
   const ran: number[] = []
   for (let reader = readers.startNext(from, end); reader !== -1; reader = readers.startNext(reader + 1, end)) {
     ran.push(reader)
@@ -11,13 +11,13 @@ function runStale(readers: Readers, from: number, end: number, read?: (reader: n
 }
 
 test("each reader of a range runs once at first, and its neighbours still have to", () => {
-  const readers = new Readers(64)
+  const readers = new ReadTracker(64)
   expect(runStale(readers, 30, 34)).toEqual([30, 31, 32, 33])
   expect(runStale(readers, 29, 35)).toEqual([29, 34])
 })
 
 test("a reader that no longer reads a component does not run for it", () => {
-  const readers = new Readers(2)
+  const readers = new ReadTracker(2)
   const component = readers.addComponent()
   runStale(readers, 0, 2, () => readers.recordRead(component))
   readers.markChanged(component)
@@ -27,7 +27,7 @@ test("a reader that no longer reads a component does not run for it", () => {
 })
 
 test("a change marks only the readers of its component, also after more components were added", () => {
-  const readers = new Readers(130)
+  const readers = new ReadTracker(130)
   const changed = readers.addComponent()
   const other = readers.addComponent()
   const concerned = [0, 31, 32, 127, 129]

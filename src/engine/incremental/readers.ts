@@ -1,11 +1,11 @@
-import { doubled } from "../memo/int-list.ts"
+import { doubleCapacity } from "../memo/int-list.ts"
 
 /**
  * Remembers which reader has read which component, and marks readers that have to run again. A reader is a guard with
  * one of its choices, a property, or a derived value. Its answer depends only on what it reads. A read counts until that component
  * changes, so a reader may run more often than necessary, but never too seldom.
  */
-export class Readers {
+export class ReadTracker {
   /** A set of readers has one bit for each, in this many words. */
   private readonly words: number
   /** The set of readers that have to run, because something that they have read has changed. At first all have to run. */
@@ -27,7 +27,7 @@ export class Readers {
   addComponent(): number {
     const component = this.used
     this.used += this.words
-    if (this.used > this.readersOf.length) this.readersOf = doubled(this.readersOf)
+    if (this.used > this.readersOf.length) this.readersOf = doubleCapacity(this.readersOf)
     return component
   }
 

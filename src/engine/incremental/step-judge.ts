@@ -1,8 +1,8 @@
-import { getterRecord } from "../getter-record.ts"
-import { isBrokenOrReached } from "../judge.ts"
+import { newGetterRecord } from "../getter-record.ts"
+import { isViolatedOrReached } from "../judge.ts"
 import type { EnabledStep, Step } from "../model.ts"
 import type { AlwaysNext, Sometimes } from "../property.ts"
-import type { Readers } from "./readers.ts"
+import type { ReadTracker } from "./readers.ts"
 import { bitOfKey, type TrackedState } from "./tracked-state.ts"
 
 /** A property of steps, with what is known from its last run. */
@@ -20,7 +20,7 @@ interface PropertyStatus<S> {
 }
 
 /** Checks one step after another. */
-export interface TrackedStepJudge<S> {
+export interface TrackedStepChecker<S> {
   /** The names of the goals that the last step reached first. */
   readonly met: readonly string[]
   /** Begins another run. */
@@ -37,12 +37,12 @@ export interface TrackedStepJudge<S> {
  * Many goals read only the state after a step. They are tracked by component, like invariants, and their readers are numbered
  * from `first`. A goal is checked until the run has reached it.
  */
-export function newTrackedStepJudge<S extends object>(
+export function newTrackedStepChecker<S extends object>(
   properties: readonly (AlwaysNext<S> | Sometimes<S>)[],
   state: TrackedState<S>,
-  readers: Readers,
+  readers: ReadTracker,
   first: number,
-): TrackedStepJudge<S> {
+): TrackedStepChecker<S> {
   const all = properties.map(
     (property, index): PropertyStatus<S> => ({
       property,
@@ -66,7 +66,7 @@ export function newTrackedStepJudge<S extends object>(
         return values[index]
       }
     })
-    return getterRecord(Symbol("state"), state.keys, getters) as S
+    return newGetterRecord(Symbol("state"), state.keys, getters) as S
   }
   const before = viewing(state.before)
   const after = viewing(state.after)
@@ -75,12 +75,12 @@ export function newTrackedStepJudge<S extends object>(
     return step[name]
   }
   const names = ["action", "choice", "definition"] as const
-  const stepView = getterRecord(Symbol("step"), names, names.map(ofStep)) as unknown as Step
+  const stepView = newGetterRecord(Symbol("step"), names, names.map(ofStep)) as unknown as Step
 
   function run(status: PropertyStatus<S>, seenAfter: S): boolean {
     read = 0
     hasReadStep = false
-    return isBrokenOrReached(status.property, before, seenAfter, stepView)
+    return isViolatedOrReached(status.property, before, seenAfter, stepView)
   }
 
   function findsByKeys(status: PropertyStatus<S>): boolean {

@@ -1,17 +1,17 @@
-import { getterRecord } from "../getter-record.ts"
+import { newGetterRecord } from "../getter-record.ts"
 import { isPlainRecord } from "../intern.ts"
-import { type Hash, hashAt } from "../memo/hash.ts"
+import { hashAt, type ValueHash } from "../memo/hash.ts"
 import { absent, splitUp } from "../memo/place.ts"
-import type { Readers } from "./readers.ts"
+import type { ReadTracker } from "./readers.ts"
 
 type Listed = Record<string, unknown>
 
-const none: Hash = { low: 0, high: 0 }
+const none: ValueHash = { low: 0, high: 0 }
 
 /** What all places of one state share. */
-export interface Tracking {
-  readonly readers: Readers
-  readonly hashOf: (value: unknown, place: string) => Hash
+export interface TrackingContext {
+  readonly readers: ReadTracker
+  readonly hashOf: (value: unknown, place: string) => ValueHash
   /** Two hashes of the state. Both are 0 for the initial state. */
   low: number
   high: number
@@ -23,10 +23,10 @@ export interface Tracking {
  * A place in a state that changes from step to step. It is one component, or a record that splits into further places,
  * `levels` deep. When its value changes, it marks its readers and updates the hash of the state.
  *
- * Each place has its own getter, in which V8 would have to look up every `#` name. So this class and `Readers` use `private`.
+ * Each place has its own getter, in which V8 would have to look up every `#` name. So this class and `ReadTracker` use `private`.
  */
 export class TrackedPlace {
-  private readonly tracking: Tracking
+  private readonly tracking: TrackingContext
   private readonly name: string
   private readonly number: number
   private readonly levels: number
@@ -39,7 +39,7 @@ export class TrackedPlace {
   /** The parts and their names in the order in which they first appeared. Most records list them in this order. */
   private readonly names: string[] = []
   private readonly list: TrackedPlace[] = []
-  private readonly initialHash: Hash
+  private readonly initialHash: ValueHash
   /** Its share of the hashes of the state. */
   private low = 0
   private high = 0
@@ -53,7 +53,7 @@ export class TrackedPlace {
   private isOutdated = true
   private readonly owner = Symbol("place")
 
-  constructor(tracking: Tracking, name: string, levels: number, parent: TrackedPlace | null, initial: unknown) {
+  constructor(tracking: TrackingContext, name: string, levels: number, parent: TrackedPlace | null, initial: unknown) {
     this.tracking = tracking
     this.name = name
     this.levels = levels
@@ -154,7 +154,7 @@ export class TrackedPlace {
     const names = Object.keys(this.value as Listed)
     const parts = names.map((name) => this.parts.get(name) as TrackedPlace)
     if (this.levels === 1)
-      return getterRecord(
+      return newGetterRecord(
         this.owner,
         names,
         parts.map(({ read }) => read),

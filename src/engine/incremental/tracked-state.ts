@@ -1,12 +1,12 @@
-import { wrongKeys } from "../check-model.ts"
+import { wrongKeysError } from "../check-model.ts"
 import { type Derive, deriveKey } from "../derived.ts"
-import { getterRecord } from "../getter-record.ts"
+import { newGetterRecord } from "../getter-record.ts"
 import { newComponentHasher } from "../memo/hash.ts"
 import { levelsFor } from "../memo/place.ts"
 import { componentsOf, type Model } from "../model.ts"
 import { DerivedValues } from "./derived-values.ts"
-import type { Readers } from "./readers.ts"
-import { TrackedPlace, type Tracking } from "./tracked-place.ts"
+import type { ReadTracker } from "./readers.ts"
+import { TrackedPlace, type TrackingContext } from "./tracked-place.ts"
 
 /** Each key of a state has a bit. Where there are many keys, some share one. */
 export const bitOfKey = (index: number): number => 1 << (index % 31)
@@ -15,13 +15,13 @@ export const bitOfKey = (index: number): number => 1 << (index % 31)
  * A plain state that changes from step to step. It marks the readers that have to run again, and keeps its hashes up to
  * date. They are the same as those of its row.
  */
-export class TrackedState<S extends object> implements Tracking {
+export class TrackedState<S extends object> implements TrackingContext {
   readonly #model: string
-  readonly readers: Readers
-  readonly hashOf: Tracking["hashOf"]
+  readonly readers: ReadTracker
+  readonly hashOf: TrackingContext["hashOf"]
   low = 0
   high = 0
-  onValue: Tracking["onValue"] = null
+  onValue: TrackingContext["onValue"] = null
   /** The state for readers. What they read is recorded. */
   readonly view: S
   readonly keys: readonly (keyof S & string)[]
@@ -34,7 +34,7 @@ export class TrackedState<S extends object> implements Tracking {
   readonly #derived: DerivedValues<S>
 
   /** Begins with the initial state. */
-  constructor(model: Model<S>, readers: Readers) {
+  constructor(model: Model<S>, readers: ReadTracker) {
     const { name, initial } = model
     const components = componentsOf(model)
     this.#model = name
@@ -46,14 +46,14 @@ export class TrackedState<S extends object> implements Tracking {
     this.#places = this.keys.map((key) => new TrackedPlace(this, key, levelsFor(components[key]), null, initial[key]))
     const derive: Derive<S> = (compute) => this.#derived.read(compute)
     const getters = this.#places.map(({ read }) => read)
-    this.view = getterRecord(Symbol("state"), this.keys, getters, { [deriveKey]: { value: derive } }) as S
+    this.view = newGetterRecord(Symbol("state"), this.keys, getters, { [deriveKey]: { value: derive } }) as S
     this.#derived = new DerivedValues(readers, this.view)
   }
 
   /** Replaces the state by the one after a step. */
   moveTo(state: S): void {
     const { keys, before, after } = this
-    if (Object.keys(state).length !== keys.length) throw wrongKeys(this.#model, keys, state)
+    if (Object.keys(state).length !== keys.length) throw wrongKeysError(this.#model, keys, state)
     this.changed = 0
     for (let index = 0; index < keys.length; index += 1) {
       const value = state[keys[index] as keyof S]

@@ -1,18 +1,18 @@
 import { BundleTable, bundleWords } from "./bundle-table.ts"
-import { type NumberAt, newDecisionTrees, type TreeNode } from "./decision-trees.ts"
-import { doubled, newIntList } from "./int-list.ts"
-import { type Lookup, NotDeterministic, type Queries } from "./queries.ts"
+import { type DecisionNode, type NumberAt, newDecisionTrees } from "./decision-trees.ts"
+import { doubleCapacity, newIntList } from "./int-list.ts"
+import { NotDeterministicError, type QueryLookup, type RowQueries } from "./queries.ts"
 
 /** A tree node in a bundle, with its query. */
 interface BundledNode {
   readonly query: number
-  readonly node: TreeNode
+  readonly node: DecisionNode
 }
 
 /** What remains of a query after one component was looked up: the next node, or the answer. */
 interface Remainder {
   readonly query: number
-  readonly next: TreeNode | number
+  readonly next: DecisionNode | number
 }
 
 /**
@@ -29,7 +29,7 @@ const noAnswers = 1
  * A query runs only where its tree has no branch for the numbers in the row. The look-up gives the same answers as the
  * queries as long as these are deterministic and read the row only through the recorder.
  */
-export function newBundledLookup({ count, evaluate, onConflict, recall }: Queries): Lookup {
+export function newBundledLookup({ count, evaluate, onConflict, recall }: RowQueries): QueryLookup {
   const trees = newDecisionTrees()
   const counts = {
     evaluations: 0,
@@ -62,7 +62,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
     try {
       trees.insert(query, read, numberAt, answer)
     } catch (error) {
-      if (!(error instanceof NotDeterministic)) throw error
+      if (!(error instanceof NotDeterministicError)) throw error
       onConflict(query, error)
     }
   }
@@ -70,10 +70,10 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
   /** The branch for a number. Runs the query where there is none yet. */
   function branchAt(
     query: number,
-    branches: Pick<TreeNode, "get">,
+    branches: Pick<DecisionNode, "get">,
     number: number,
     row: Int32Array,
-  ): TreeNode | number {
+  ): DecisionNode | number {
     const known = branches.get(number)
     if (known !== undefined) return known
     recall(query)
@@ -163,11 +163,11 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
         let at = result
         const { all } = results
         for (let left = all[at++] as number; left > 0; left -= 1) {
-          if (found === forest.answers.length) forest.answers = doubled(forest.answers)
+          if (found === forest.answers.length) forest.answers = doubleCapacity(forest.answers)
           forest.answers[found++] = all[at++] as number
         }
         for (let left = all[at++] as number; left > 0; left -= 1) {
-          if (depth === stack.length) stack = doubled(stack)
+          if (depth === stack.length) stack = doubleCapacity(stack)
           stack[depth++] = all[at++] as number
         }
       }
@@ -199,7 +199,7 @@ export function newBundledLookup({ count, evaluate, onConflict, recall }: Querie
 
   const positionOf = (bundle: number): number => table.positionOf(bundle)
   const single = { queries: count, version: 0, visit, answers: newIntList(), next: newIntList(), positionOf }
-  const forest: Lookup = {
+  const forest: QueryLookup = {
     bundles: single,
     answers: new Int32Array(64),
     counts,

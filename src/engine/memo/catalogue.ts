@@ -1,14 +1,14 @@
 import { invariant } from "../../support/errors.ts"
-import { notARecord } from "../check-model.ts"
+import { notARecordError } from "../check-model.ts"
 import { componentsOf, type Model } from "../model.ts"
-import { type Hash, hashAt, newComponentHasher } from "./hash.ts"
-import { doubled, type IntList, newIntList } from "./int-list.ts"
-import { absent, addChild, levelsFor, newPlace, type Place, partsOf, splitUp } from "./place.ts"
+import { hashAt, newComponentHasher, type ValueHash } from "./hash.ts"
+import { doubleCapacity, type IntList, newIntList } from "./int-list.ts"
+import { absent, addChild, levelsFor, newPlace, partsOf, type StatePlace, splitUp } from "./place.ts"
 import { ValueList } from "./value-list.ts"
 
 /** The values of one component. Rows refer to them by number. */
-export interface Values {
-  readonly place: Place
+export interface ComponentValues {
+  readonly place: StatePlace
   /** By number. The initial state has number 0. */
   readonly list: unknown[]
   /**
@@ -32,25 +32,25 @@ export interface NumberSync {
  * the number of its value. The initial state is all zeros. A component that appears later has number 0 in all earlier
  * rows, which means that it is absent there.
  */
-export interface Catalogue<S extends object> {
+export interface ComponentCatalogue<S extends object> {
   readonly model: Pick<Model<S>, "name" | "components" | "initial">
   /** The places of the state's keys. */
-  readonly top: ReadonlyMap<string, Place>
+  readonly top: ReadonlyMap<string, StatePlace>
   /** By ID. All threads of a search add them in the same order. */
-  readonly places: readonly Place[]
+  readonly places: readonly StatePlace[]
   /** By slot, which is the index of a component in a row. */
-  readonly slots: readonly Values[]
+  readonly slots: readonly ComponentValues[]
   /** The slot of each value, in the order in which they were added. */
   readonly added: IntList
   /** The place with this name in another place. A new name gets a new component. */
-  child(place: Place, name: string): Place
+  child(place: StatePlace, name: string): StatePlace
   /**
    * The number of a value. A new value gets the next number. Fails with BAD_MODEL where the value is not plain data.
    */
   numberOf(slot: number, value: unknown): number
   valueOf(slot: number, number: number): unknown
   /** The hash of a value for a component. Fails like `numberOf`. */
-  hashOf(slot: number, value: unknown): Hash
+  hashOf(slot: number, value: unknown): ValueHash
   /**
    * The listener is called when a record gets a new part, or a component its second value. Memoized answers may depend
    * on this.
@@ -65,27 +65,29 @@ export interface Catalogue<S extends object> {
   }
 }
 
-type Listener = (place: Place, what: "component" | "second value") => void
+type Listener = (place: StatePlace, what: "component" | "second value") => void
 
 const singleThread: NumberSync = { exclusively: (work) => work(), announceComponent: () => {}, announceValue: () => {} }
 
-export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "components" | "initial">): Catalogue<S> {
+export function newCatalogue<S extends object>(
+  model: Pick<Model<S>, "name" | "components" | "initial">,
+): ComponentCatalogue<S> {
   const hashOf = newComponentHasher(model.name)
-  const slots: Values[] = []
+  const slots: ComponentValues[] = []
   const numbers: ValueList[] = []
-  const places: Place[] = []
+  const places: StatePlace[] = []
   const added = newIntList()
   const listeners: Listener[] = []
   let sync = singleThread
-  const top = new Map<string, Place>()
+  const top = new Map<string, StatePlace>()
 
-  function addPlace(name: string, parent: Place | null, slot: number, levels: number): Place {
+  function addPlace(name: string, parent: StatePlace | null, slot: number, levels: number): StatePlace {
     const place = newPlace(places.length, name, parent, slot, levels)
     places.push(place)
     return place
   }
 
-  function addComponent(name: string, parent: Place | null, levels: number, initial: unknown): Place {
+  function addComponent(name: string, parent: StatePlace | null, levels: number, initial: unknown): StatePlace {
     const place = addPlace(name, parent, slots.length, levels)
     const values = new ValueList()
     slots.push({ place, list: values.list, low: new Int32Array(4), high: new Int32Array(4) })
@@ -94,13 +96,13 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     return place
   }
 
-  function addValue(slot: number, value: unknown, hash: Hash = checkedHash(slot, value)): number {
-    const values = slots[slot] as Values
+  function addValue(slot: number, value: unknown, hash: ValueHash = checkedHash(slot, value)): number {
+    const values = slots[slot] as ComponentValues
     const number = (numbers[slot] as ValueList).add(value, hash)
     added.add(slot)
     if (number >= values.low.length) {
-      values.low = doubled(values.low)
-      values.high = doubled(values.high)
+      values.low = doubleCapacity(values.low)
+      values.high = doubleCapacity(values.high)
     }
     if (number > 0) {
       const { low, high } = hashAt(values.place.name, hash)
@@ -111,11 +113,11 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     return number
   }
 
-  function checkedHash(slot: number, value: unknown): Hash {
-    return hashOf(value, (slots[slot] as Values).place.name)
+  function checkedHash(slot: number, value: unknown): ValueHash {
+    return hashOf(value, (slots[slot] as ComponentValues).place.name)
   }
 
-  function find(slot: number, value: unknown, hash: Hash): number | undefined {
+  function find(slot: number, value: unknown, hash: ValueHash): number | undefined {
     return (numbers[slot] as ValueList).find(value, hash)
   }
 
@@ -124,7 +126,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     return find(slot, value, hash) ?? newNumber(slot, value, hash)
   }
 
-  const newNumber = (slot: number, value: unknown, hash: Hash): number =>
+  const newNumber = (slot: number, value: unknown, hash: ValueHash): number =>
     sync.exclusively(() => {
       const known = find(slot, value, hash)
       if (known !== undefined) return known
@@ -132,20 +134,20 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
       return addValue(slot, value, hash)
     })
 
-  function child(place: Place, name: string): Place {
+  function child(place: StatePlace, name: string): StatePlace {
     return place.children.get(name) ?? sync.exclusively(() => place.children.get(name) ?? newChild(place, name))
   }
 
-  function newChild(place: Place, name: string): Place {
+  function newChild(place: StatePlace, name: string): StatePlace {
     sync.announceComponent([...place.path, name])
     return addTo(place, name)
   }
 
-  function placeAt([key, ...rest]: readonly string[]): Place {
-    return rest.reduce((place, name) => place.children.get(name) as Place, top.get(key as string) as Place)
+  function placeAt([key, ...rest]: readonly string[]): StatePlace {
+    return rest.reduce((place, name) => place.children.get(name) as StatePlace, top.get(key as string) as StatePlace)
   }
 
-  function addTo(place: Place, name: string): Place {
+  function addTo(place: StatePlace, name: string): StatePlace {
     const made = addComponent(name, place, place.levels - 1, absent)
     addChild(place, name, made)
     for (const listener of listeners) listener(place, "component")
@@ -153,7 +155,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
   }
 
   /** Creates the components of a record in the initial state. */
-  function initialise(place: Place, record: Readonly<Record<string, unknown>>): void {
+  function initialise(place: StatePlace, record: Readonly<Record<string, unknown>>): void {
     for (const [name, value] of Object.entries(record)) {
       const parts = partsOf({ ...place, levels: place.levels - 1 }, value)
       const made = addComponent(name, place, place.levels - 1, parts === undefined ? value : splitUp)
@@ -173,7 +175,7 @@ export function newCatalogue<S extends object>(model: Pick<Model<S>, "name" | "c
     }
     const place = addPlace(key, null, -1, levels)
     const parts = partsOf(place, value)
-    if (parts === undefined) throw notARecord(model.name, key, components[key])
+    if (parts === undefined) throw notARecordError(model.name, key, components[key])
     top.set(key, place)
     initialise(place, parts)
   }

@@ -1,26 +1,26 @@
-import { NotDeterministic } from "./queries.ts"
+import { NotDeterministicError } from "./queries.ts"
 
 /** The position that the query reads next. For each number found there, the next node or the answer follows. */
-export class TreeNode {
+export class DecisionNode {
   readonly position: number
   /** Most nodes have one or two branches, and a map for each would take most of the memory. */
   #number = -1
-  #next: TreeNode | number = 0
+  #next: DecisionNode | number = 0
   #otherNumber = -1
-  #otherNext: TreeNode | number = 0
-  #more: Map<number, TreeNode | number> | undefined
+  #otherNext: DecisionNode | number = 0
+  #more: Map<number, DecisionNode | number> | undefined
 
   constructor(position: number) {
     this.position = position
   }
 
-  get(number: number): TreeNode | number | undefined {
+  get(number: number): DecisionNode | number | undefined {
     if (number === this.#number) return this.#next
     return number === this.#otherNumber ? this.#otherNext : this.#more?.get(number)
   }
 
   /** Adds a branch for a number that has none. */
-  set(number: number, next: TreeNode | number): void {
+  set(number: number, next: DecisionNode | number): void {
     if (this.#number < 0) {
       this.#number = number
       this.#next = next
@@ -43,7 +43,7 @@ export type NumberAt = (position: number, index: number) => number
  */
 export interface DecisionTrees {
   /** By query. */
-  readonly roots: ReadonlyMap<number, TreeNode | number>
+  readonly roots: ReadonlyMap<number, DecisionNode | number>
   /** The number of nodes and answers. */
   readonly size: number
   /** Fails with NotDeterministic where the same numbers led to another answer or another position before. */
@@ -52,7 +52,7 @@ export interface DecisionTrees {
 }
 
 export function newDecisionTrees(): DecisionTrees {
-  const roots = new Map<number, TreeNode | number>()
+  const roots = new Map<number, DecisionNode | number>()
   const sizes = new Map<number, number>()
   let size = 0
   return {
@@ -61,15 +61,15 @@ export function newDecisionTrees(): DecisionTrees {
       return size
     },
     insert(query, read, numberAt, answer) {
-      let branches: Pick<TreeNode, "get" | "set"> = roots
+      let branches: Pick<DecisionNode, "get" | "set"> = roots
       let at = query
       const before = size
       for (let index = 0; index < read.length; index += 1) {
         const position = read[index] as number
         const known = branches.get(at)
         if (typeof known === "number" || (known !== undefined && known.position !== position))
-          throw new NotDeterministic(query)
-        const node = known ?? new TreeNode(position)
+          throw new NotDeterministicError(query)
+        const node = known ?? new DecisionNode(position)
         if (known === undefined) {
           branches.set(at, node)
           size += 1
@@ -78,7 +78,7 @@ export function newDecisionTrees(): DecisionTrees {
         at = numberAt(position, index)
       }
       const known = branches.get(at)
-      if (known !== undefined && known !== answer) throw new NotDeterministic(query)
+      if (known !== undefined && known !== answer) throw new NotDeterministicError(query)
       if (known !== undefined) return
       size += 1
       branches.set(at, answer)

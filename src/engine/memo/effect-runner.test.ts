@@ -1,7 +1,7 @@
 import { type Draft, current as immersCurrent, original as immersOriginal, isDraft } from "immer"
 import { describe, expect, test } from "vitest"
-import { frozen } from "../data.ts"
-import { changed, current, original } from "../draft/index.ts"
+import { deepFreeze } from "../data.ts"
+import { applyEffect, current, original } from "../draft/index.ts"
 import { newCatalogue } from "./catalogue.ts"
 import { newEffectRunner } from "./effect-runner.ts"
 import { newReadRecorder } from "./read-recorder.ts"
@@ -30,7 +30,7 @@ const components = { replicas: "eachField", seen: "one" } as const
 
 /** What an effect writes to `seen` and to the replicas when it runs on a row. */
 function written(effect: (draft: Draft<State>) => void): Record<string, unknown> {
-  const catalogue = newCatalogue({ name: "toy", components, initial: frozen(initial()) })
+  const catalogue = newCatalogue({ name: "toy", components, initial: deepFreeze(initial()) })
   const recorder = newReadRecorder()
   recorder.begin(new Int32Array(64))
   const writes = newEffectRunner<State>(catalogue, recorder).run(effect)
@@ -143,7 +143,7 @@ const effects: Record<string, (draft: Draft<State>) => void> = {
 
 describe("an effect that", () => {
   test.each(Object.entries(effects))("%s", (_name, effect) => {
-    const after = changed(frozen(initial()), effect)
+    const after = applyEffect(deepFreeze(initial()), effect)
     const writes = written(effect)
     for (const [name, value] of Object.entries(writes))
       if (typeof value !== "symbol") expect([name, value]).toEqual([name, at(after as State, name)])
@@ -151,7 +151,7 @@ describe("an effect that", () => {
     for (const replica of ["a", "b", "c"])
       for (const field of ["epoch", "log", "leader"]) {
         const name = `replicas.${replica}.${field}`
-        const before = at(frozen(initial()), name)
+        const before = at(deepFreeze(initial()), name)
         const now = at(after as State, name)
         if (JSON.stringify(before) !== JSON.stringify(now) && now !== undefined) expect(writes[name]).toEqual(now)
       }

@@ -1,17 +1,17 @@
 import type { Draft } from "immer"
 import { assignment } from "../draft/assignment.ts"
-import { backingKey, checkOpen, type StandIn } from "../draft/draft-node.ts"
+import { backingKey, checkOpen, type DraftStandIn } from "../draft/draft-node.ts"
 import { immerState, immerStateOf } from "../draft/immer-state.ts"
-import type { Catalogue } from "./catalogue.ts"
-import { type Edit, newEdit, type Writes } from "./edit.ts"
-import { absent, type Place, partsOf, splitUp } from "./place.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import { type EffectEdit, newEdit, type RowWrites } from "./edit.ts"
+import { absent, partsOf, type StatePlace, splitUp } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import { newSplitRecord, type WriteTraps } from "./split-record.ts"
 
 /** Runs effects on the row that the recorder holds, and returns what they write. */
 export interface EffectRunner<S> {
   /** The recorder notes what the effect reads. A component that is replaced without being read does not count as read. */
-  run(effect: (draft: Draft<S>) => void): Writes
+  run(effect: (draft: Draft<S>) => void): RowWrites
 }
 
 /**
@@ -19,7 +19,10 @@ export interface EffectRunner<S> {
  * The components in them are ordinary drafts. They are made when the effect reads them, so the cost depends on what an
  * effect touches and not on the size of the state.
  */
-export function newEffectRunner<S extends object>(catalogue: Catalogue<S>, recorder: ReadRecorder): EffectRunner<S> {
+export function newEffectRunner<S extends object>(
+  catalogue: ComponentCatalogue<S>,
+  recorder: ReadRecorder,
+): EffectRunner<S> {
   let scope = { isOpen: false }
   const edit = newEdit(catalogue, recorder, newEditableRecord)
   const root = {}
@@ -40,13 +43,13 @@ export function newEffectRunner<S extends object>(catalogue: Catalogue<S>, recor
   }
   const before = () =>
     Object.freeze(Object.fromEntries(Array.from(catalogue.top, ([key, place]) => [key, edit.valueBefore(place)])))
-  const standIn: StandIn = { valueBefore: before, valueAfter: () => ({ ...root }) }
+  const standIn: DraftStandIn = { valueBefore: before, valueAfter: () => ({ ...root }) }
   // Writable, because an object with nothing to write counts as frozen, and frozen objects are no drafts.
   Object.defineProperty(root, backingKey, { value: standIn, writable: true })
   Object.defineProperty(root, immerState, { get: () => immerStateOf(root) })
   Object.seal(root)
 
-  function run(effect: (draft: Draft<S>) => void): Writes {
+  function run(effect: (draft: Draft<S>) => void): RowWrites {
     scope = { isOpen: true }
     edit.begin(scope)
     try {
@@ -66,7 +69,7 @@ type Parts = Record<string, unknown>
  * A record that splits into components, as an effect sees it. Reads and writes go to `edit`, until the record's part of
  * the state is replaced as a whole. Then the record keeps the value that it had before.
  */
-function newEditableRecord(edit: Edit, place: Place): Parts {
+function newEditableRecord(edit: EffectEdit, place: StatePlace): Parts {
   const { catalogue, recorder } = edit
 
   function isThere(name: string): boolean {
@@ -76,7 +79,7 @@ function newEditableRecord(edit: Edit, place: Place): Parts {
     return (edit.isOverwritten(child) ? edit.newValueAt(child) : edit.valueAt(child)) !== absent
   }
 
-  function partOf(name: string, known?: Place): unknown {
+  function partOf(name: string, known?: StatePlace): unknown {
     const before = edit.detachedValue(part, place)
     if (before !== undefined) return before[name]
     const child = known ?? catalogue.child(place, name)

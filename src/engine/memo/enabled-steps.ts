@@ -1,6 +1,6 @@
 import type { Action, EnabledStep } from "../model.ts"
 import { isEnabled, staticStepsOf } from "../walk.ts"
-import type { Catalogue } from "./catalogue.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
 import { type IntList, newIntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
@@ -20,7 +20,7 @@ export interface RowEnabledSteps {
 
 export function newRowEnabledSteps<S extends object>(
   definition: Action<S>,
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
   steps: StepNumbers<S>,
 ): RowEnabledSteps {

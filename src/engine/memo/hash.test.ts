@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { dataText, frozen } from "../data.ts"
+import { deepFreeze, toCanonicalJson } from "../data.ts"
 import { hashAt, newHasher } from "./hash.ts"
 import { absent, splitUp } from "./place.ts"
 
@@ -23,8 +23,8 @@ test("equal data has equal hashes, for any order of keys, frozen or not, and for
     const hasher = newHasher()
     const hash = hasher(value)
     expect(hasher(turned(value))).toEqual(hash)
-    expect(newHasher()(frozen(structuredClone(value)))).toEqual(hash)
-    const kept = frozen(structuredClone(value))
+    expect(newHasher()(deepFreeze(structuredClone(value)))).toEqual(hash)
+    const kept = deepFreeze(structuredClone(value))
     expect([hasher(kept), hasher(kept)]).toEqual([hash, hash])
   })
   fc.assert(check, { seed: 1, numRuns: 500 })
@@ -37,7 +37,7 @@ test("numbers that are equal as JSON have the same hash", () => {
 test("different data has different hashes", () => {
   const alike = fc.oneof(data, fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 3 }))
   const check = fc.property(fc.array(alike, { maxLength: 20 }), (values) => {
-    expect(new Set(values.map(textOf)).size).toBe(new Set(values.map(dataText)).size)
+    expect(new Set(values.map(textOf)).size).toBe(new Set(values.map(toCanonicalJson)).size)
   })
   fc.assert(check, { seed: 2, numRuns: 300 })
 })

@@ -1,8 +1,8 @@
-import { notData } from "../check-model.ts"
+import { notDataError } from "../check-model.ts"
 import { isPlainRecord } from "../intern.ts"
 
 /** Two 32-bit hashes. Together they identify a value with very high probability. */
-export interface Hash {
+export interface ValueHash {
   readonly low: number
   readonly high: number
 }
@@ -17,11 +17,11 @@ function murmur(text: string, seed: number): number {
     hash = (hash << 13) | (hash >>> 19)
     hash = (Math.imul(hash, 5) + 0xe6546b64) | 0
   }
-  return mixed(hash ^ text.length)
+  return mixBits(hash ^ text.length)
 }
 
 /** Spreads the bits of a number (MurmurHash3's finaliser). */
-function mixed(bits: number): number {
+function mixBits(bits: number): number {
   let hash = bits
   hash ^= hash >>> 16
   hash = Math.imul(hash, 0x85ebca6b)
@@ -33,7 +33,7 @@ function mixed(bits: number): number {
 const seeds = { low: 0x9e3779b9, high: 0x7f4a7c15 } as const
 
 /** The hash of a text. Records of one kind list the same names, so a name remembers which one came after it. */
-interface TextHash extends Hash {
+interface TextHash extends ValueHash {
   readonly text: string
   next: TextHash | null
 }
@@ -56,16 +56,16 @@ function hashNextName(before: TextHash, name: string): TextHash {
 }
 
 /** Thrown for a value that is not plain data. */
-class NotData extends Error {}
+class NotDataError extends Error {}
 
 /** Hashes of values without parts. Strings are hashed with quotation marks, so that "1" and 1 differ. */
-const scalarHashes = new Map<unknown, Hash>()
+const scalarHashes = new Map<unknown, ValueHash>()
 
-function hashScalar(value: unknown): Hash {
+function hashScalar(value: unknown): ValueHash {
   if (value === null) return nullHash
   const known = scalarHashes.get(value)
   if (known !== undefined) return known
-  if (typeof value !== "string" && typeof value !== "boolean" && !Number.isFinite(value)) throw new NotData()
+  if (typeof value !== "string" && typeof value !== "boolean" && !Number.isFinite(value)) throw new NotDataError()
   const hash = hashText(JSON.stringify(value))
   if (scalarHashes.size < textsMax) scalarHashes.set(value, hash)
   return hash
@@ -73,12 +73,12 @@ function hashScalar(value: unknown): Hash {
 
 const nullHash = hashText("null")
 const recordStart = hashText("{}")
-const arrayStart = (length: number): Hash => hashText(`[${length}]`)
+const arrayStart = (length: number): ValueHash => hashText(`[${length}]`)
 const shortArrayStarts = Array.from({ length: 32 }, (_, length) => arrayStart(length))
 
 /** Combine the hash of a part with what comes before it. */
-export const combineLow = (before: number, part: number): number => mixed((Math.imul(before, 31) + part) | 0)
-const combineHigh = (before: number, part: number): number => mixed((Math.imul(before, 37) + part) | 0)
+export const combineLow = (before: number, part: number): number => mixBits((Math.imul(before, 31) + part) | 0)
+const combineHigh = (before: number, part: number): number => mixBits((Math.imul(before, 37) + part) | 0)
 
 /**
  * Records and arrays with at least this many entries are hashed once and remembered. For smaller ones, hashing again is
@@ -90,16 +90,16 @@ const largeFrom = 6
  * Hashes plain data, with the same result in every run and on every machine. The order of a record's keys does not
  * matter. Large frozen values are hashed only once, so a changed copy of a large value costs only what is new in it.
  */
-export function newHasher(): (value: unknown) => Hash {
-  const known = new WeakMap<object, Hash>()
+export function newHasher(): (value: unknown) => ValueHash {
+  const known = new WeakMap<object, ValueHash>()
   /** The result of the last call of `hashValue`. */
   let low = 0
   let high = 0
 
   function hashValue(value: unknown): void {
     if (typeof value === "number" && (value | 0) === value) {
-      low = mixed(value ^ seeds.low)
-      high = mixed(Math.imul(value, 0x85ebca6b) ^ seeds.high)
+      low = mixBits(value ^ seeds.low)
+      high = mixBits(Math.imul(value, 0x85ebca6b) ^ seeds.high)
     } else if (typeof value !== "object" || value === null) {
       const hash = hashScalar(value)
       low = hash.low
@@ -108,7 +108,7 @@ export function newHasher(): (value: unknown) => Hash {
       if (value.length < largeFrom || !isKnown(value)) hashItems(value)
     } else if (isKnown(value)) return
     else if (isPlainRecord(value)) hashRecord(value)
-    else throw new NotData()
+    else throw new NotDataError()
   }
 
   function isKnown(value: object): boolean {
@@ -161,19 +161,19 @@ export function newHasher(): (value: unknown) => Hash {
 }
 
 /** A hasher for the components of a model. Fails with BAD_MODEL, naming the place, where a value is not plain data. */
-export function newComponentHasher(model: string): (value: unknown, place: string) => Hash {
+export function newComponentHasher(model: string): (value: unknown, place: string) => ValueHash {
   const hashOf = newHasher()
   return (value, place) => {
     try {
       return hashOf(value)
     } catch (error) {
-      throw error instanceof NotData ? notData(model, value, place) : error
+      throw error instanceof NotDataError ? notDataError(model, value, place) : error
     }
   }
 }
 
 /** Combines a value's hash with the name of its place. */
-export function hashAt(place: string, { low, high }: Hash): Hash {
+export function hashAt(place: string, { low, high }: ValueHash): ValueHash {
   const at = hashText(place)
   return { low: combineLow(at.low, low), high: combineHigh(at.high, high) }
 }

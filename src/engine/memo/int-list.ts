@@ -12,7 +12,7 @@ export function newIntList(room = 64): IntList {
     all: new Int32Array(room),
     length: 0,
     add(number) {
-      if (numbers.length === numbers.all.length) numbers.all = doubled(numbers.all)
+      if (numbers.length === numbers.all.length) numbers.all = doubleCapacity(numbers.all)
       numbers.all[numbers.length++] = number
     },
     push(...more) {
@@ -23,7 +23,7 @@ export function newIntList(room = 64): IntList {
 }
 
 /** A copy with twice the length. */
-export function doubled(numbers: Int32Array): Int32Array {
+export function doubleCapacity(numbers: Int32Array): Int32Array {
   const more = new Int32Array(numbers.length * 2)
   more.set(numbers)
   return more

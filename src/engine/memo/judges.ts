@@ -1,10 +1,10 @@
-import { isBrokenOrReached, whereBroken } from "../judge.ts"
+import { isViolatedOrReached, locateViolation } from "../judge.ts"
 import type { Step } from "../model.ts"
 import type { Always, AlwaysNext, Sometimes } from "../property.ts"
-import type { Catalogue } from "./catalogue.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
-import { newRowView, oneState, type Positions } from "./row-view.ts"
+import { newRowView, oneState, type RowPositions } from "./row-view.ts"
 import type { StepNumbers } from "./step-numbers.ts"
 
 /** The answers of checks are indices of properties, which mean the same in every thread. */
@@ -14,9 +14,9 @@ const plainAnswers = {
 } as const
 
 /** Checks states. The answers are the indices, from 1, of the properties that are broken. */
-export function newRowStateJudge<S extends object>(
+export function newRowStateChecker<S extends object>(
   properties: readonly Always<S>[],
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
 ): QueryMemo {
   const state = newRowView(catalogue, recorder, oneState)
@@ -30,7 +30,7 @@ export function newRowStateJudge<S extends object>(
     nameOf: (query) => `property ${partOf(query).property.name}`,
     answer: (query) => {
       const { property, broken, answer } = partOf(query)
-      return whereBroken(property, () => broken(state)) === null ? 0 : answer
+      return locateViolation(property, () => broken(state)) === null ? 0 : answer
     },
     slotOf: (position) => position,
     codec: { ...plainAnswers, isPortable: () => true, isRetired: () => false },
@@ -41,7 +41,7 @@ export function newRowStateJudge<S extends object>(
  * Checks steps by properties of steps, and by goals. The answers are the indices, from 1, of the properties that are broken
  * and the goals that are reached. The rows that it looks up hold two states, see `stepAt`, `beforeAt` and `afterAt`.
  */
-export interface RowStepJudge {
+export interface RowStepChecker {
   readonly memo: QueryMemo
   /** Stops checking a goal that was reached. */
   retire(property: number): void
@@ -49,15 +49,15 @@ export interface RowStepJudge {
 
 /** Where such a row holds the number of the step, and the components before and after the step. */
 export const stepAt = 0
-export const beforeAt = { times: 2, plus: 1 } as const satisfies Positions
-export const afterAt = { times: 2, plus: 2 } as const satisfies Positions
+export const beforeAt = { times: 2, plus: 1 } as const satisfies RowPositions
+export const afterAt = { times: 2, plus: 2 } as const satisfies RowPositions
 
-export function newRowStepJudge<S extends object>(
+export function newRowStepChecker<S extends object>(
   properties: readonly (AlwaysNext<S> | Sometimes<S>)[],
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
   { list, fixed }: StepNumbers<S>,
-): RowStepJudge {
+): RowStepChecker {
   const before = newRowView(catalogue, recorder, beforeAt)
   const after = newRowView(catalogue, recorder, afterAt)
   const retired = new Set<number>()
@@ -78,7 +78,7 @@ export function newRowStepJudge<S extends object>(
     nameOf: (query) => `property ${properties[query]?.name}`,
     answer: (query) => {
       const property = properties[query] as AlwaysNext<S> | Sometimes<S>
-      return !retired.has(query) && isBrokenOrReached(property, before, after, step) ? query + 1 : 0
+      return !retired.has(query) && isViolatedOrReached(property, before, after, step) ? query + 1 : 0
     },
     slotOf: (position) => (position === stepAt ? -1 : (position - 1) >> 1),
     codec: {

@@ -1,7 +1,7 @@
 import { type IntList, newIntList } from "./int-list.ts"
 
 /** Everything that an answer depends on, also the components that have had only one value so far. */
-export interface Premises {
+export interface QueryDependencies {
   /** The positions that the query read, in order, and the numbers there. */
   readonly read: readonly number[]
   readonly numbers: readonly number[]
@@ -9,7 +9,7 @@ export interface Premises {
   readonly listed: readonly number[]
 }
 
-export interface KeptAnswer extends Premises {
+export interface KeptAnswer extends QueryDependencies {
   readonly answer: number
 }
 
@@ -22,7 +22,7 @@ export class KeptAnswers {
   readonly #byQuery = new Map<number, IntList>()
   #words = 0
 
-  add(query: number, { read, numbers, listed }: Premises, answer: number): void {
+  add(query: number, { read, numbers, listed }: QueryDependencies, answer: number): void {
     if (this.#words >= wordsMax) return
     const words = this.#byQuery.get(query) ?? newIntList(16)
     const before = words.length

@@ -11,19 +11,19 @@ export const splitUp: unique symbol = Symbol("split up")
  * A place in a state. It is either one component, or a record that splits into further places by name. An entry that
  * splits has a component too, which says whether the entry exists.
  */
-export interface Place {
+export interface StatePlace {
   /** Counts the places of one catalogue. */
   readonly id: number
   /** `brokers.1`, also as a list. */
   readonly name: string
   readonly path: readonly string[]
   /** The place that contains it, or null for a key of the state. */
-  readonly parent: Place | null
+  readonly parent: StatePlace | null
   /** The number of its component in a row. -1 for a key that splits, as it always exists. */
   readonly slot: number
   /** How many times it can split further. 0 for a single component. */
   readonly levels: number
-  readonly children: Map<string, Place>
+  readonly children: Map<string, StatePlace>
   /** How many of the children exist in the initial state. */
   initial: number
   /** The names of the children, in the order in which a record lists them. */
@@ -35,7 +35,7 @@ const levelsOf = { one: 0, each: 1, eachField: 2 } as const satisfies Record<Com
 export const levelsFor = <S>(split: Components<S>[keyof S]): number => levelsOf[split]
 
 /** How many components the initial state of a model has. */
-export function componentCount<S extends object>(model: Model<S>): number {
+export function countComponents<S extends object>(model: Model<S>): number {
   const { initial } = model
   const components = componentsOf(model)
   const below = (value: unknown, levels: number): number =>
@@ -49,13 +49,19 @@ export function componentCount<S extends object>(model: Model<S>): number {
   )
 }
 
-export function newPlace(id: number, name: string, parent: Place | null, slot: number, levels: number): Place {
+export function newPlace(
+  id: number,
+  name: string,
+  parent: StatePlace | null,
+  slot: number,
+  levels: number,
+): StatePlace {
   const path = [...(parent?.path ?? []), name]
   return { id, name: path.join("."), path, parent, slot, levels, children: new Map(), initial: 0, names: [] }
 }
 
 /** The record at a place that splits. Undefined where the value is not a record, as it is then kept whole. */
-export function partsOf({ levels }: Place, value: unknown): Readonly<Record<string, unknown>> | undefined {
+export function partsOf({ levels }: StatePlace, value: unknown): Readonly<Record<string, unknown>> | undefined {
   return levels > 0 && isPlainRecord(value) ? value : undefined
 }
 
@@ -68,7 +74,7 @@ export function partIn(value: unknown, name: string): unknown {
  * Adds a child to a place. The order of the names does not depend on when each was first met: numbers come first, as
  * JavaScript lists them first too, then the names of the initial state in their order, then all others alphabetically.
  */
-export function addChild(place: Place, name: string, child: Place): void {
+export function addChild(place: StatePlace, name: string, child: StatePlace): void {
   place.children.set(name, child)
   const ranks = new Map([...place.children.keys()].slice(0, place.initial).map((key, rank) => [key, rank]))
   const rank = (key: string): number => (isIndex(key) ? -1 : (ranks.get(key) ?? ranks.size))

@@ -1,26 +1,26 @@
 import type { IntList } from "./int-list.ts"
 
 /** Pure functions of a row, such as an action with one of its choices, or a property. A query is known by its index. */
-export interface Queries {
+export interface RowQueries {
   readonly count: number
   /**
    * Runs a query on a row. Returns its answer and the positions of the row that it read, in order. Answer 0 means
    * nothing, for example that the action is not enabled. It is by far the most frequent answer.
    */
-  evaluate(query: number, row: Int32Array): Evaluation
+  evaluate(query: number, row: Int32Array): QueryEvaluation
   /** Called where a query gives two different answers to the same values. It throws an error, or forgets the query. */
-  onConflict(query: number, cause: NotDeterministic): void
+  onConflict(query: number, cause: NotDeterministicError): void
   /** Called before a query runs. If its answer is known from earlier or from another thread, this adds it with `insert`. */
   recall(query: number): void
 }
 
-export interface Evaluation {
+export interface QueryEvaluation {
   readonly answer: number
   readonly read: readonly number[]
 }
 
 /** Answers all queries for a row at once. A query runs only where no memoized answer fits. */
-export interface Lookup {
+export interface QueryLookup {
   /**
    * Writes all answers except 0 to `answers`, in no particular order, and returns how many there are. With `only`, other queries
    * do not run. Each such list gets bundles of its own, so pass the same one again.
@@ -38,11 +38,11 @@ export interface Lookup {
   readonly counts: { readonly evaluations: number; lookUps: number; readonly nodes: number }
   /** Approximate memory in use. */
   bytes(): number
-  readonly bundles: Bundles
+  readonly bundles: LookupBundles
 }
 
 /** The single steps of a look-up. The kernel copies them to its own tables. */
-export interface Bundles {
+export interface LookupBundles {
   readonly queries: number
   /** Changes when memoized answers are removed. All bundles are invalid then. */
   readonly version: number
@@ -55,7 +55,7 @@ export interface Bundles {
 }
 
 /** Thrown where a query read the same values as before, but then read something else or gave another answer. */
-export class NotDeterministic extends Error {
+export class NotDeterministicError extends Error {
   readonly query: number
 
   constructor(query: number) {

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
 import { always } from "../property.ts"
-import type { Place } from "./place.ts"
-import type { Fact } from "./query-memo.ts"
+import type { StatePlace } from "./place.ts"
+import type { MemoFact } from "./query-memo.ts"
 import { newRowModel } from "./row-model.ts"
 
 /** The judge of a thread, for a property that reads only the first of two components. */
 function newJudge() {
   const model = { name: "two", initial: { a: 0, b: 0 }, components: { a: "one", b: "one" }, actions: [] } as const
   const zero = always<{ a: number; b: number }>({ name: "zero", says: "", broken: ({ a }) => (a === 0 ? null : { a }) })
-  const { catalogue, stateJudge } = newRowModel<{ a: number; b: number }>(model, [zero])
+  const { catalogue, stateChecker } = newRowModel<{ a: number; b: number }>(model, [zero])
   for (const slot of [0, 1]) catalogue.numberOf(slot, 1)
-  stateJudge.connect({ publish: () => {}, receive: () => {} })
-  return stateJudge
+  stateChecker.connect({ publish: () => {}, receive: () => {} })
+  return stateChecker
 }
 
 const readsBoth = { query: 0, read: [0, 1], numbers: [1, 0], listed: [], words: [1] }
@@ -39,15 +39,15 @@ function newLampJudge() {
     says: "",
     broken: ({ isChecked, lamps }) => (isChecked && Object.values(lamps).includes(true) ? {} : null),
   })
-  const { catalogue, stateJudge: judge } = newRowModel<Lamps>(model, [allOff])
-  const facts: Fact[] = []
+  const { catalogue, stateChecker: judge } = newRowModel<Lamps>(model, [allOff])
+  const facts: MemoFact[] = []
   judge.connect({ publish: (fact) => facts.push(fact), receive: () => {} })
   catalogue.numberOf(0, true)
   return {
     judge,
     facts,
     allowOn: (name: string) =>
-      catalogue.numberOf(catalogue.child(catalogue.top.get("lamps") as Place, name).slot, true),
+      catalogue.numberOf(catalogue.child(catalogue.top.get("lamps") as StatePlace, name).slot, true),
     /** Whether the property is violated, and whether its code had to run. */
     lookUp(...row: number[]) {
       const before = judge.counts.evaluations

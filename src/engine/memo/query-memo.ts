@@ -1,9 +1,9 @@
 import { QuorateError } from "../../support/errors.ts"
 import { newBundledLookup } from "./bundled-lookup.ts"
-import type { Catalogue } from "./catalogue.ts"
-import { KeptAnswers, type Premises } from "./kept-answers.ts"
-import type { Place } from "./place.ts"
-import type { Evaluation, Lookup } from "./queries.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import { KeptAnswers, type QueryDependencies } from "./kept-answers.ts"
+import type { StatePlace } from "./place.ts"
+import type { QueryEvaluation, QueryLookup } from "./queries.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import { newStableRun } from "./stable-run.ts"
 
@@ -34,26 +34,26 @@ export interface FactCodec {
 }
 
 /** A memoized answer as threads exchange it. */
-export interface Fact extends Premises {
+export interface MemoFact extends QueryDependencies {
   readonly query: number
   readonly words: readonly number[]
 }
 
 /** Exchanges facts with other threads. */
 export interface FactChannel {
-  publish(fact: Fact): void
+  publish(fact: MemoFact): void
   /** Calls `learn` of the memos for each fact that other threads have published. */
   receive(): void
 }
 
 /** Memoizes the answers of queries over rows. */
-export interface QueryMemo extends Lookup {
+export interface QueryMemo extends QueryLookup {
   /** Runs every query twice to check that it gives the same answer. For the option `verify`. */
   evaluatesTwice: boolean
   /** Publishes the kept answers, and from now on exchanges answers with other threads. */
   connect(channel: FactChannel): void
   /** Adds a fact of another thread. */
-  learn(fact: Fact): void
+  learn(fact: MemoFact): void
 }
 
 /**
@@ -62,11 +62,11 @@ export interface QueryMemo extends Lookup {
  * part, but the answers that listed its names are lost then.
  */
 export function newQueryMemo<S extends object>(
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
   { count, nameOf, answer, slotOf, codec }: QueryDefinitions,
 ): QueryMemo {
-  const dependents = new Map<Place, Set<number>>()
+  const dependents = new Map<StatePlace, Set<number>>()
   const runUntilStable = newStableRun(catalogue, recorder)
   /** Queries for which facts of other threads are ignored. */
   const unshared = new Set<number>()
@@ -75,7 +75,7 @@ export function newQueryMemo<S extends object>(
   const removed = new Set<number>()
   let channel: FactChannel | undefined
 
-  function addDependent(query: number, place: Place): void {
+  function addDependent(query: number, place: StatePlace): void {
     const others = dependents.get(place)
     if (others === undefined) dependents.set(place, new Set([query]))
     else others.add(query)
@@ -109,9 +109,9 @@ export function newQueryMemo<S extends object>(
   }
 
   /** Skips an answer that listed the names of a record which has more parts now. */
-  function insert(query: number, { read, numbers, listed }: Premises, given: number): void {
+  function insert(query: number, { read, numbers, listed }: QueryDependencies, given: number): void {
     for (let at = 0; at < listed.length; at += 2) {
-      const place = catalogue.places[listed[at] as number] as Place
+      const place = catalogue.places[listed[at] as number] as StatePlace
       if (place.children.size !== listed[at + 1]) return
       addDependent(query, place)
     }
@@ -129,7 +129,7 @@ export function newQueryMemo<S extends object>(
     return false
   }
 
-  function evaluateOnce(query: number, row: Int32Array): Evaluation {
+  function evaluateOnce(query: number, row: Int32Array): QueryEvaluation {
     try {
       const given = runUntilStable(row, () => answer(query))
       const { read } = recorder
@@ -147,7 +147,7 @@ export function newQueryMemo<S extends object>(
     }
   }
 
-  function publish(query: number, { read, numbers, listed }: Premises, given: number): void {
+  function publish(query: number, { read, numbers, listed }: QueryDependencies, given: number): void {
     if (channel === undefined || codec === null || codec.isRetired(query)) return
     const words = codec.encode(given)
     if (words !== null && read.every((position, index) => codec.isPortable(position, numbers[index] as number)))
@@ -159,7 +159,7 @@ export function newQueryMemo<S extends object>(
     for (let query = 0; query < count; query += 1) for (const one of kept.of(query)) publish(query, one, one.answer)
   }
 
-  function learn(fact: Fact): void {
+  function learn(fact: MemoFact): void {
     const { query } = fact
     if (codec === null || codec.isRetired(query) || unshared.has(query)) return
     const given = codec.decode(query, fact.words)
@@ -167,7 +167,7 @@ export function newQueryMemo<S extends object>(
     insert(query, fact, given)
   }
 
-  function evaluate(query: number, row: Int32Array): Evaluation {
+  function evaluate(query: number, row: Int32Array): QueryEvaluation {
     const first = evaluateOnce(query, row)
     if (!forest.evaluatesTwice) return first
     const second = evaluateOnce(query, row)

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
-import type { Place } from "./place.ts"
+import type { StatePlace } from "./place.ts"
 
 /** Records which components of a row are read, in the order in which they are first read. */
 export interface ReadRecorder {
@@ -8,7 +8,7 @@ export interface ReadRecorder {
   /** The positions read so far. */
   read: number[]
   /** The places whose names were listed. A component that is added there later would have been read too. */
-  readonly listed: Set<Place>
+  readonly listed: Set<StatePlace>
   /** Starts recording. The row can be read until `end`. */
   begin(row: Int32Array): void
   end(): void
@@ -16,7 +16,7 @@ export interface ReadRecorder {
 }
 
 export function newReadRecorder(): ReadRecorder {
-  const listed = new Set<Place>()
+  const listed = new Set<StatePlace>()
   /** By position: the last recording in which it was read. */
   const seen: number[] = []
   let recording = 0

@@ -1,9 +1,9 @@
 import type { Model } from "../model.ts"
 import type { Always, AlwaysNext, NoDeadlock, Property, Sometimes } from "../property.ts"
 import { initialState } from "../walk.ts"
-import { type Catalogue, newCatalogue } from "./catalogue.ts"
+import { type ComponentCatalogue, newCatalogue } from "./catalogue.ts"
 import { newRowEnabledSteps, type RowEnabledSteps } from "./enabled-steps.ts"
-import { newRowStateJudge, newRowStepJudge, type RowStepJudge } from "./judges.ts"
+import { newRowStateChecker, newRowStepChecker, type RowStepChecker } from "./judges.ts"
 import type { QueryMemo } from "./query-memo.ts"
 import { newReadRecorder, type ReadRecorder } from "./read-recorder.ts"
 import { newStateOf } from "./row-to-state.ts"
@@ -14,15 +14,15 @@ import { newTransitions, type Transitions } from "./transitions.ts"
 /** A model and its properties over rows, with everything that was memoized about them. */
 export interface RowModel<S extends object> {
   readonly model: Model<S>
-  readonly catalogue: Catalogue<S>
+  readonly catalogue: ComponentCatalogue<S>
   readonly recorder: ReadRecorder
   readonly transitions: Transitions<S>
   /** Properties of states, in the order of the answers of `stateJudge`. */
   readonly invariants: readonly Always<S>[]
-  readonly stateJudge: QueryMemo
+  readonly stateChecker: QueryMemo
   /** Properties of steps and goals, in the order of the answers of `stepJudge`. */
   readonly stepProperties: readonly (AlwaysNext<S> | Sometimes<S>)[]
-  readonly stepJudge: RowStepJudge
+  readonly stepChecker: RowStepChecker
   /** Set where deadlocks are checked. */
   readonly deadlock: NoDeadlock<S> | undefined
   /** Converts a row to a plain state. */
@@ -54,8 +54,8 @@ export function newRowModel<S extends object>(model: Model<S>, properties: reado
     (property): property is AlwaysNext<S> | Sometimes<S> =>
       property.kind === "alwaysNext" || property.kind === "sometimes",
   )
-  const stateJudge = newRowStateJudge(invariants, catalogue, recorder)
-  const stepJudge = newRowStepJudge(stepProperties, catalogue, recorder, transitions.steps)
+  const stateChecker = newRowStateChecker(invariants, catalogue, recorder)
+  const stepChecker = newRowStepChecker(stepProperties, catalogue, recorder, transitions.steps)
   const hashes = { low: 0, high: 0 }
   const enabledSteps = model.actions.map((action) => newRowEnabledSteps(action, catalogue, recorder, transitions.steps))
   const effects = newStepEffects(catalogue, recorder, transitions.steps)
@@ -66,9 +66,9 @@ export function newRowModel<S extends object>(model: Model<S>, properties: reado
     recorder,
     transitions,
     invariants,
-    stateJudge,
+    stateChecker,
     stepProperties,
-    stepJudge,
+    stepChecker,
     deadlock: properties.find((property): property is NoDeadlock<S> => property.kind === "noDeadlock"),
     stateOf: newStateOf(catalogue),
     hashes,
@@ -79,7 +79,7 @@ export function newRowModel<S extends object>(model: Model<S>, properties: reado
       for (let slot = 0; slot < slots.length; slot += 1) {
         const number = row[slot] as number
         if (number === 0) continue
-        const values = slots[slot] as Catalogue<S>["slots"][number]
+        const values = slots[slot] as ComponentCatalogue<S>["slots"][number]
         low ^= values.low[number] as number
         high ^= values.high[number] as number
       }
@@ -90,13 +90,16 @@ export function newRowModel<S extends object>(model: Model<S>, properties: reado
     effects,
     evaluations() {
       const others = enabledSteps.reduce((sum, offer) => sum + offer.evaluations(), effects.evaluations())
-      return stateJudge.counts.evaluations + stepJudge.memo.counts.evaluations + others
+      return stateChecker.counts.evaluations + stepChecker.memo.counts.evaluations + others
     },
     weight() {
-      const branches = [transitions.memo, stateJudge, stepJudge.memo].reduce((sum, { counts }) => sum + counts.nodes, 0)
+      const branches = [transitions.memo, stateChecker, stepChecker.memo].reduce(
+        (sum, { counts }) => sum + counts.nodes,
+        0,
+      )
       const others = enabledSteps.reduce((sum, offer) => sum + offer.weight(), effects.weight())
       return catalogue.slots.reduce((sum, { list }) => sum + list.length, branches + others)
     },
-    bytes: () => [transitions.memo, stateJudge, stepJudge.memo].reduce((sum, forest) => sum + forest.bytes(), 0),
+    bytes: () => [transitions.memo, stateChecker, stepChecker.memo].reduce((sum, forest) => sum + forest.bytes(), 0),
   }
 }

@@ -1,5 +1,5 @@
-import type { Catalogue } from "./catalogue.ts"
-import { absent, type Place, splitUp } from "./place.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import { absent, type StatePlace, splitUp } from "./place.ts"
 
 /** The last record that was built for a key, and the numbers from which it was built. */
 interface LastRecord {
@@ -14,14 +14,16 @@ interface LastRecord {
  * Builds the plain, frozen value of one key of a row. If nothing in it has changed since the last call, it returns the
  * same object.
  */
-function newKeyValues<S extends object>(catalogue: Catalogue<S>): (place: Place, row: Int32Array) => unknown {
-  const known = new Map<Place, LastRecord>()
+function newKeyValues<S extends object>(
+  catalogue: ComponentCatalogue<S>,
+): (place: StatePlace, row: Int32Array) => unknown {
+  const known = new Map<StatePlace, LastRecord>()
 
-  function at({ slot }: Place, row: Int32Array): unknown {
+  function at({ slot }: StatePlace, row: Int32Array): unknown {
     return catalogue.valueOf(slot, row[slot] ?? 0)
   }
 
-  function keyOf(place: Place, row: Int32Array): unknown {
+  function keyOf(place: StatePlace, row: Int32Array): unknown {
     if (place.levels === 0) return at(place, row)
     const last = known.get(place)
     const slots = last?.components === catalogue.slots.length ? last.slots : slotsBelow(place)
@@ -36,10 +38,10 @@ function newKeyValues<S extends object>(catalogue: Catalogue<S>): (place: Place,
     return made.record
   }
 
-  function recordOf(place: Place, row: Int32Array): Readonly<Record<string, unknown>> {
+  function recordOf(place: StatePlace, row: Int32Array): Readonly<Record<string, unknown>> {
     const record: Record<string, unknown> = {}
     for (const name of place.names) {
-      const child = place.children.get(name) as Place
+      const child = place.children.get(name) as StatePlace
       const value = at(child, row)
       if (value !== absent) record[name] = value === splitUp ? recordOf(child, row) : value
     }
@@ -55,7 +57,7 @@ function isSame({ slots, numbers }: LastRecord, row: Int32Array): boolean {
 }
 
 /** Converts rows to plain, frozen states. */
-export function newStateOf<S extends object>(catalogue: Catalogue<S>): (row: Int32Array) => S {
+export function newStateOf<S extends object>(catalogue: ComponentCatalogue<S>): (row: Int32Array) => S {
   const keyOf = newKeyValues(catalogue)
   return (row) => {
     const state: Record<string, unknown> = {}
@@ -64,6 +66,6 @@ export function newStateOf<S extends object>(catalogue: Catalogue<S>): (row: Int
   }
 }
 
-function slotsBelow(place: Place): number[] {
+function slotsBelow(place: StatePlace): number[] {
   return [...place.children.values()].flatMap((child) => [child.slot, ...slotsBelow(child)])
 }

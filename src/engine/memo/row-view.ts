@@ -1,25 +1,25 @@
-import type { Catalogue } from "./catalogue.ts"
-import { absent, type Place, splitUp } from "./place.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import { absent, type StatePlace, splitUp } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import { newSplitRecord, type WriteTraps } from "./split-record.ts"
 
 /** Where the components of a state are in a row: slot × `times` + `plus`. Some rows hold two states. */
-export interface Positions {
+export interface RowPositions {
   readonly times: number
   readonly plus: number
 }
 
 /** In a row that holds one state, the position of a component is its slot. */
-export const oneState = { times: 1, plus: 0 } as const satisfies Positions
+export const oneState = { times: 1, plus: 0 } as const satisfies RowPositions
 
 /**
  * The read-only state that guards and properties see: plain data that records which components are read. It is built once
  * and always shows the row that the recorder holds.
  */
 export function newRowView<S extends object>(
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
-  positions: Positions,
+  positions: RowPositions,
 ): Readonly<S> {
   const state = {} as S
   for (const [key, place] of catalogue.top) {
@@ -31,10 +31,10 @@ export function newRowView<S extends object>(
 }
 
 function valueAt<S extends object>(
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
-  positions: Positions,
-  { slot }: Place,
+  positions: RowPositions,
+  { slot }: StatePlace,
 ): unknown {
   const position = slot * positions.times + positions.plus
   recorder.recordRead(position)
@@ -42,14 +42,14 @@ function valueAt<S extends object>(
 }
 
 function newReadonlyRecord<S extends object>(
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
-  positions: Positions,
-  place: Place,
+  positions: RowPositions,
+  place: StatePlace,
 ): Readonly<Record<string, unknown>> {
-  const records = new Map<Place, object>()
+  const records = new Map<StatePlace, object>()
 
-  function partOf(name: string, child: Place = catalogue.child(place, name)): unknown {
+  function partOf(name: string, child: StatePlace = catalogue.child(place, name)): unknown {
     const value = valueAt(catalogue, recorder, positions, child)
     if (value === absent) return undefined
     if (value !== splitUp) return value
@@ -71,6 +71,6 @@ function newReadonlyRecord<S extends object>(
   return newSplitRecord(place, recorder, { isThere, partOf }, writeTraps, null)
 }
 
-function refuse({ name }: Place, part: string | symbol): never {
+function refuse({ name }: StatePlace, part: string | symbol): never {
   throw new TypeError(`${name}.${String(part)} is changed outside an effect`)
 }

@@ -1,13 +1,13 @@
-import { backingKey, type StandIn } from "../draft/draft-node.ts"
+import { backingKey, type DraftStandIn } from "../draft/draft-node.ts"
 import { immerState, immerStateOf } from "../draft/immer-state.ts"
-import type { Place } from "./place.ts"
+import type { StatePlace } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 
 /** Looks up the parts of a record that splits. */
-export interface Contents {
+export interface RecordContents {
   isThere(name: string): boolean
   /** The part with this name, or undefined where there is none. `known` is its place, if the caller has it. */
-  partOf(name: string, known?: Place): unknown
+  partOf(name: string, known?: StatePlace): unknown
 }
 
 type Parts = Record<string, unknown>
@@ -21,11 +21,11 @@ export type WriteTraps = Required<Pick<ProxyHandler<Parts>, "set" | "deletePrope
  * its value where it can be stored somewhere else; null where the record is read-only.
  */
 export function newSplitRecord(
-  place: Place,
+  place: StatePlace,
   { listed }: Pick<ReadRecorder, "listed">,
-  { isThere, partOf }: Contents,
+  { isThere, partOf }: RecordContents,
   changing: WriteTraps,
-  standIn: StandIn | null,
+  standIn: DraftStandIn | null,
 ): Parts {
   const record = new Proxy<Parts>(
     {},

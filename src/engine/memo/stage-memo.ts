@@ -1,20 +1,20 @@
-import { dataText } from "../data.ts"
-import type { Catalogue } from "./catalogue.ts"
-import { newDecisionTrees, type TreeNode } from "./decision-trees.ts"
-import type { Writes } from "./edit.ts"
-import type { Place } from "./place.ts"
+import { toCanonicalJson } from "../data.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import { type DecisionNode, newDecisionTrees } from "./decision-trees.ts"
+import type { RowWrites } from "./edit.ts"
+import type { StatePlace } from "./place.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
 import { newStableRun, type StableRun } from "./stable-run.ts"
 
 /** What a stage has returned and written. */
 export interface StageResult {
   readonly value: unknown
-  readonly writes: Writes
+  readonly writes: RowWrites
 }
 
-interface Answer extends StageResult {
+interface MemoizedStage extends StageResult {
   /** The records whose names the stage has listed. */
-  readonly listed: readonly Place[]
+  readonly listed: readonly StatePlace[]
 }
 
 /** Beyond so many tree nodes, all answers are dropped. */
@@ -31,13 +31,13 @@ export class StageMemo {
   #queryCount = 0
   readonly #texts = new WeakMap<object, string>()
   #trees = newDecisionTrees()
-  #answers: Answer[] = []
+  #answers: MemoizedStage[] = []
   /** By record: the queries that have listed its names. */
-  readonly #listers = new Map<Place, Set<number>>()
+  readonly #listers = new Map<StatePlace, Set<number>>()
   readonly #runUntilStable: StableRun
 
   /** `recorder` notes what the stages read. */
-  constructor(catalogue: Pick<Catalogue<object>, "onChange">, recorder: ReadRecorder) {
+  constructor(catalogue: Pick<ComponentCatalogue<object>, "onChange">, recorder: ReadRecorder) {
     this.#recorder = recorder
     this.#runUntilStable = newStableRun(catalogue, recorder)
     catalogue.onChange((place, what) => {
@@ -61,10 +61,10 @@ export class StageMemo {
   }
 
   /** The answer for a row. `run` finds it where none is known. `onRead` receives the slots that it depends on, in order. */
-  answer(query: number, row: Int32Array, run: () => StageResult, onRead: (slot: number) => void): Answer {
-    let next: TreeNode | number | undefined = this.#trees.roots.get(query)
+  answer(query: number, row: Int32Array, run: () => StageResult, onRead: (slot: number) => void): MemoizedStage {
+    let next: DecisionNode | number | undefined = this.#trees.roots.get(query)
     for (; typeof next === "object"; next = next.get(row[next.position] ?? 0)) onRead(next.position)
-    if (next !== undefined) return this.#answers[next] as Answer
+    if (next !== undefined) return this.#answers[next] as MemoizedStage
     const answer = this.#evaluate(row, run)
     const { read } = this.#recorder
     for (const slot of read) onRead(slot)
@@ -75,7 +75,7 @@ export class StageMemo {
     return answer
   }
 
-  #evaluate(row: Int32Array, run: () => StageResult): Answer {
+  #evaluate(row: Int32Array, run: () => StageResult): MemoizedStage {
     try {
       const { value, writes } = this.#runUntilStable(row, run)
       return { value, writes, listed: [...this.#recorder.listed] }
@@ -88,7 +88,7 @@ export class StageMemo {
     if (typeof choice !== "object" || choice === null) return JSON.stringify(choice)
     const known = this.#texts.get(choice)
     if (known !== undefined) return known
-    const text = dataText(choice)
+    const text = toCanonicalJson(choice)
     this.#texts.set(choice, text)
     return text
   }

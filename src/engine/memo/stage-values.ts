@@ -1,4 +1,4 @@
-import type { Catalogue } from "./catalogue.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
 import { ValueList } from "./value-list.ts"
 
 /** The values of one component, and its numbers here by those in the catalogue and the reverse. */
@@ -14,13 +14,13 @@ interface Numbers {
  */
 export class StageValues<S extends object> {
   /** The same components, with the numbers of this class. */
-  readonly catalogue: Catalogue<S>
+  readonly catalogue: ComponentCatalogue<S>
   /** How many values there are. */
   count = 0
-  readonly #ofStates: Catalogue<S>
+  readonly #ofStates: ComponentCatalogue<S>
   readonly #bySlot: Numbers[] = []
 
-  constructor(ofStates: Catalogue<S>) {
+  constructor(ofStates: ComponentCatalogue<S>) {
     this.#ofStates = ofStates
     this.catalogue = {
       ...ofStates,

@@ -1,5 +1,5 @@
 import type { EnabledStep } from "../model.ts"
-import type { Catalogue } from "./catalogue.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
 import { type IntList, newIntList } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
 import type { ReadRecorder } from "./read-recorder.ts"
@@ -21,7 +21,7 @@ export interface StepEffects {
 }
 
 export function newStepEffects<S extends object>(
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
   { list }: StepNumbers<S>,
 ): StepEffects {

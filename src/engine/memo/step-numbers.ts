@@ -1,6 +1,6 @@
-import { dataText } from "../data.ts"
+import { toCanonicalJson } from "../data.ts"
 import { type Action, type EnabledStep, isOutOfBudget } from "../model.ts"
-import { brokenAction, staticStepsOf, stepsOf } from "../walk.ts"
+import { actionError, listSteps, staticStepsOf } from "../walk.ts"
 
 /** Gives steps numbers, so that rows and memos can refer to them. */
 export interface StepNumbers<S> {
@@ -22,7 +22,7 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
     fixed: list.length,
     numberOf(step) {
       const { action, choice, definition } = step
-      const key = typeof definition.choices === "function" ? `${action} ${dataText(choice)}` : step
+      const key = typeof definition.choices === "function" ? `${action} ${toCanonicalJson(choice)}` : step
       const existing = known.get(key)
       if (existing !== undefined) return existing
       const number = list.length
@@ -36,8 +36,8 @@ export function newStepNumbers<S>(actions: readonly Action<S>[]): StepNumbers<S>
 /** All steps of an action that has a budget left, enabled or not. Fails with BAD_MODEL, naming the action, where its choices cannot be listed. */
 export function allStepsOf<S>(definition: Action<S>, state: S): readonly EnabledStep<S>[] {
   try {
-    return isOutOfBudget(definition, state) ? [] : [...stepsOf(definition, state)]
+    return isOutOfBudget(definition, state) ? [] : [...listSteps(definition, state)]
   } catch (cause) {
-    throw brokenAction(definition, "choices", undefined, cause)
+    throw actionError(definition, "choices", undefined, cause)
   }
 }

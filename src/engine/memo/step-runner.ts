@@ -1,9 +1,9 @@
 import { runEffect } from "../answers.ts"
 import type { EnabledStep } from "../model.ts"
-import { type Program, programOf, type Stages } from "../stages.ts"
-import { brokenAction } from "../walk.ts"
-import type { Catalogue } from "./catalogue.ts"
-import type { Writes } from "./edit.ts"
+import { type EffectStages, programOf, type StagedProgram } from "../stages.ts"
+import { actionError } from "../walk.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import type { RowWrites } from "./edit.ts"
 import { newEffectRunner } from "./effect-runner.ts"
 import { newReadRecorder, type ReadRecorder } from "./read-recorder.ts"
 import { withSlots } from "./row-capacity.ts"
@@ -14,17 +14,20 @@ import { StageValues } from "./stage-values.ts"
 /** Runs effects on the row that the recorder holds. An effect from `inStages` runs only those of its stages that are new. */
 export interface StepRunner<S> {
   /** What the effect of a step writes. Fails with BAD_MODEL, naming the action, where the effect fails. */
-  run(step: EnabledStep<S>): Writes
+  run(step: EnabledStep<S>): RowWrites
   /** How many values and tree nodes of stages are in memory. */
   weight(): number
 }
 
 interface ProgramRunner<S> {
-  run(program: Program<S, unknown>, choice: unknown): Writes
+  run(program: StagedProgram<S, unknown>, choice: unknown): RowWrites
   weight(): number
 }
 
-export function newStepRunner<S extends object>(catalogue: Catalogue<S>, recorder: ReadRecorder): StepRunner<S> {
+export function newStepRunner<S extends object>(
+  catalogue: ComponentCatalogue<S>,
+  recorder: ReadRecorder,
+): StepRunner<S> {
   const whole = newEffectRunner(catalogue, recorder)
   let staged: ProgramRunner<S> | undefined
   return {
@@ -35,7 +38,7 @@ export function newStepRunner<S extends object>(catalogue: Catalogue<S>, recorde
         staged ??= newProgramRunner(catalogue, recorder)
         return staged.run(program, choice)
       } catch (cause) {
-        throw brokenAction(definition, "effect", choice, cause)
+        throw actionError(definition, "effect", choice, cause)
       }
     },
     weight: () => staged?.weight() ?? 0,
@@ -43,7 +46,7 @@ export function newStepRunner<S extends object>(catalogue: Catalogue<S>, recorde
 }
 
 /** The stages work on a copy of the row. The whole has read what a stage reads, unless an earlier stage has written it. */
-function newProgramRunner<S extends object>(catalogue: Catalogue<S>, ofWhole: ReadRecorder): ProgramRunner<S> {
+function newProgramRunner<S extends object>(catalogue: ComponentCatalogue<S>, ofWhole: ReadRecorder): ProgramRunner<S> {
   const values = new StageValues(catalogue)
   const ofStage = newReadRecorder()
   const memo = new StageMemo(catalogue, ofStage)
@@ -82,14 +85,14 @@ function newProgramRunner<S extends object>(catalogue: Catalogue<S>, ofWhole: Re
     return value
   }
 
-  const stages: Stages<S> = {
+  const stages: EffectStages<S> = {
     read: <T>(query: (state: S) => T) => runStage(query, null, () => ({ value: query(view), writes: [] })) as T,
     change(effect, choice) {
       runStage(effect, choice, () => ({ value: undefined, writes: runner.run((draft) => effect(draft, choice)) }))
     },
   }
 
-  function run(program: Program<S, unknown>, choice: unknown): Writes {
+  function run(program: StagedProgram<S, unknown>, choice: unknown): RowWrites {
     makeRoom()
     const before = ofWhole.row
     for (let slot = 0; slot < row.length; slot += 1) row[slot] = values.own(slot, before[slot] ?? 0)

@@ -1,7 +1,7 @@
 import type { Action, EnabledStep, Model } from "../model.ts"
 import { isEnabled, staticStepsOf } from "../walk.ts"
-import type { Catalogue } from "./catalogue.ts"
-import type { Writes } from "./edit.ts"
+import type { ComponentCatalogue } from "./catalogue.ts"
+import type { RowWrites } from "./edit.ts"
 import { combineLow } from "./hash.ts"
 import { type IntList, newIntList, sortFirst } from "./int-list.ts"
 import { newQueryMemo, type QueryMemo } from "./query-memo.ts"
@@ -44,12 +44,12 @@ interface ActionQuery<S> {
   readonly step?: number
 }
 
-interface Found {
+interface FoundTransition {
   readonly step: number
-  readonly writes: Writes
+  readonly writes: RowWrites
 }
 
-function hashOf(query: number, transitions: readonly Found[]): number {
+function hashTransitions(query: number, transitions: readonly FoundTransition[]): number {
   let hash = query
   for (const { step, writes } of transitions) {
     hash = combineLow(hash, step)
@@ -60,7 +60,7 @@ function hashOf(query: number, transitions: readonly Found[]): number {
 
 export function newTransitions<S extends object>(
   { actions }: Pick<Model<S>, "actions">,
-  catalogue: Catalogue<S>,
+  catalogue: ComponentCatalogue<S>,
   recorder: ReadRecorder,
   steps: StepNumbers<S>,
 ): Transitions<S> {
@@ -89,16 +89,16 @@ export function newTransitions<S extends object>(
   function answer(query: number): number {
     const { definition, step } = queries[query] as ActionQuery<S>
     const candidates = step === undefined ? allStepsOf(definition, state) : [list[step] as EnabledStep<S>]
-    const enabled: Found[] = []
+    const enabled: FoundTransition[] = []
     for (const one of candidates)
       if (isEnabled(state, one)) enabled.push({ writes: runner.run(one), step: steps.numberOf(one) })
     return answerFor(query, enabled)
   }
 
   /** The answer that stands for these transitions. */
-  function answerFor(query: number, transitions: readonly Found[]): number {
+  function answerFor(query: number, transitions: readonly FoundTransition[]): number {
     if (transitions.length === 0) return 0
-    let key = hashOf(query, transitions)
+    let key = hashTransitions(query, transitions)
     for (let known = answers.get(key); known !== undefined; known = answers.get(key)) {
       if (queryOf.all[known] === query && standsFor(known, transitions)) return known
       key += 1
@@ -116,7 +116,7 @@ export function newTransitions<S extends object>(
     return number
   }
 
-  function standsFor(number: number, transitions: readonly Found[]): boolean {
+  function standsFor(number: number, transitions: readonly FoundTransition[]): boolean {
     let transition = firstTransition.all[number] as number
     if (firstTransition.all[number + 1] !== transition + transitions.length) return false
     for (const { step, writes } of transitions) {

@@ -1,5 +1,5 @@
 import { isObject, sameData } from "../data.ts"
-import type { Hash } from "./hash.ts"
+import type { ValueHash } from "./hash.ts"
 
 /** Numbers the distinct values of one component. */
 export class ValueList {
@@ -9,7 +9,7 @@ export class ValueList {
   /** An object is under its hash, or under the next key that was free. */
   readonly #objects = new Map<number, number>()
 
-  find(value: unknown, hash: Hash): number | undefined {
+  find(value: unknown, hash: ValueHash): number | undefined {
     if (!isObject(value)) return this.#scalars.get(value)
     for (let key = hash.low; ; key += 1) {
       const number = this.#objects.get(key)
@@ -18,7 +18,7 @@ export class ValueList {
   }
 
   /** Adds a value that `find` does not know, and returns its number. */
-  add(value: unknown, hash: Hash): number {
+  add(value: unknown, hash: ValueHash): number {
     const number = this.list.length
     this.list.push(value)
     if (isObject(value)) {

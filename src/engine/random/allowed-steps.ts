@@ -1,7 +1,7 @@
 import { cached } from "../../support/collections.ts"
-import { dataText } from "../data.ts"
+import { toCanonicalJson } from "../data.ts"
 import type { EnabledStep, Model, Step } from "../model.ts"
-import type { Successors } from "./successors.ts"
+import type { SuccessorCache } from "./successors.ts"
 import { sameStepIn } from "./trace-tester.ts"
 
 /** The steps that a search may take in a state, given the steps that led there. */
@@ -23,7 +23,7 @@ export function onlyStepsOf<S extends object>(model: Model<S>, steps: readonly E
 
 /** Every enabled step, except faults and workload whose action is not in the trace. */
 export function withoutOtherFaults<S extends object>(
-  { enabled }: Pick<Successors<S>, "enabled">,
+  { enabled }: Pick<SuccessorCache<S>, "enabled">,
   steps: readonly EnabledStep<S>[],
 ): AllowedSteps<S> {
   const names = new Set(steps.map(({ action }) => action))
@@ -53,7 +53,7 @@ export function countSteps<S>(steps: readonly EnabledStep<S>[]): StepCounts<S> {
 
 /** A search counts the same steps in each of its states. */
 const texts = new WeakMap<Step, string>()
-const textOf = (step: Step): string => cached(texts, step, () => `${step.action} ${dataText(step.choice)}`)
+const textOf = (step: Step): string => cached(texts, step, () => `${step.action} ${toCanonicalJson(step.choice)}`)
 
 /** Whether one trace has every step of another, at least as often. */
 export function hasAllSteps<S>(trace: StepCounts<S>, other: StepCounts<S>): boolean {

@@ -5,7 +5,7 @@ import type { Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
 import type { Run, RunObserver } from "./draw-run.ts"
-import { judgeRun } from "./judge-run.ts"
+import { checkRun } from "./judge-run.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
 import { noObserver } from "./run-counter.ts"
 import { newRunSetup, type RunOptions, type RunSetup } from "./run-setup.ts"
@@ -21,13 +21,13 @@ export function modelRun<S extends object>(
   properties: readonly Property<S>[] = [],
   options: RunOptions = {},
 ): fc.Arbitrary<Run> {
-  return runsOf(newRunSetup(model, properties, options))
+  return newRunArbitrary(newRunSetup(model, properties, options))
 }
 
 /** Returns the lines that show a counterexample. */
 type Describe = (violation: Violation, seed: number) => readonly string[]
 
-const runsOf = <S extends object>(setup: RunSetup<S>): fc.Arbitrary<Run> =>
+const newRunArbitrary = <S extends object>(setup: RunSetup<S>): fc.Arbitrary<Run> =>
   new RunArbitrary({ ...setup, shrinkTo: "thorough", shouldStop: () => false }, noObserver as RunObserver<S>)
 
 /**
@@ -40,12 +40,12 @@ export function assertModel<S extends object>(
   model: Model<S>,
   properties: readonly Property<S>[],
   parameters: fc.Parameters<[Run]> & RunOptions = {},
-  describe: Describe = stepLines,
+  describe: Describe = formatSteps,
 ): void {
   const { depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax, ...others } = parameters
   const { numRuns = usualRuns(), examples = [], reporter = (details) => report(details, properties, describe) } = others
   checkOptions({ runs: numRuns })
-  const options = defined({ depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax })
+  const options = omitUndefined({ depth, strategy, healEvery, healingStepsMax, shrinkStatesMax, certifyStatesMax })
   const setup = newRunSetup(model, properties, options)
   if (properties.every(({ kind }) => kind === "sometimes"))
     throw new QuorateError(
@@ -53,11 +53,11 @@ export function assertModel<S extends object>(
       "assertModel has nothing to check: give it a property that is not a goal, or use explore",
     )
   let taken = 0
-  const property = fc.property(runsOf(setup), ({ steps, violation }) => {
+  const property = fc.property(newRunArbitrary(setup), ({ steps, violation }) => {
     taken += steps.length
     return violation === undefined
   })
-  const judged = examples.map(([{ steps }]): [Run] => [judgeRun(setup, steps)])
+  const judged = examples.map(([{ steps }]): [Run] => [checkRun(setup, steps)])
   reporter(checkRuns(property, { ...others, numRuns, examples: judged, reporter }))
   if (taken === 0)
     throw new QuorateError(
@@ -73,31 +73,31 @@ function report<S>(details: fc.RunDetails<[Run]>, properties: readonly Property<
   if (!details.failed) return
   const violation = details.counterexample?.[0].violation
   if (violation === undefined) throw new Error(fc.defaultReportMessage(details))
-  const says = properties.find(({ name }) => name === violation.property)?.says ?? ""
+  const description = properties.find(({ name }) => name === violation.property)?.says ?? ""
   const replay = JSON.stringify({ seed: details.seed, path: details.counterexamplePath, endOnFailure: true })
   const verbose = details.verbose === fc.VerbosityLevel.None ? [] : [fc.defaultReportMessage(details)]
-  const headline = `Property ${violation.property} is violated: ${says}`
+  const headline = `Property ${violation.property} is violated: ${description}`
   throw new Error([headline, ...describe(violation, details.seed), `To see it again: ${replay}`, ...verbose].join("\n"))
 }
 
-function stepLines({ where, steps, healing, unsettledAfter }: Violation): readonly string[] {
+function formatSteps({ where, steps, healing, unsettledAfter }: Violation): readonly string[] {
   const settled =
     unsettledAfter === undefined ? "until nothing is left to do" : `and not settled after ${unsettledAfter} steps`
   return [
     `Where: ${JSON.stringify(where)}`,
     `After ${steps.length} steps:`,
-    ...steps.map(line),
+    ...steps.map(formatStep),
     ...(healing === undefined
       ? []
-      : [`Then faults and workload stop, and the rest runs, ${settled}:`, ...healing.slice(0, 20).map(line)]),
+      : [`Then faults and workload stop, and the rest runs, ${settled}:`, ...healing.slice(0, 20).map(formatStep)]),
   ]
 }
 
-function line({ action, choice }: Step, index: number): string {
+function formatStep({ action, choice }: Step, index: number): string {
   return `  ${index + 1}. ${action} ${JSON.stringify(choice)}`
 }
 
-function defined(options: { readonly [K in keyof RunOptions]: RunOptions[K] | undefined }): RunOptions {
+function omitUndefined(options: { readonly [K in keyof RunOptions]: RunOptions[K] | undefined }): RunOptions {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import { consistent, twoPhase } from "../../../test/toys/two-phase.ts"
 import { type Action, type ActionKind, action, explore, type Model, type RunTally, strategies } from "../index.ts"
 import { newRowModel } from "../memo/row-model.ts"
-import { drawRun } from "./draw-run.ts"
+import { generateRun } from "./draw-run.ts"
 import { PlainWalk } from "./plain-walk.ts"
 import { RowWalk } from "./row-walk.ts"
 import { noObserver } from "./run-counter.ts"
@@ -34,7 +34,7 @@ describe.each(strategies)("with the strategy %s, other orders of actions and imp
     const setup = { ...newRunSetup(model, [], { strategy }), walks: { next: () => walk } }
     const seeds = newRunSeeds(7)
     return Array.from({ length: 60 }, (_, number) =>
-      drawRun({ ...setup, depth: 20 }, seeds(number), noObserver as never)
+      generateRun({ ...setup, depth: 20 }, seeds(number), noObserver as never)
         .steps.map(({ action, choice }) => `${action} ${JSON.stringify(choice)}`)
         .join(),
     )

@@ -11,7 +11,7 @@ export interface NamedAction {
 }
 
 /** The actions in the order of their names. */
-export const sortedByName = <S>(actions: readonly Action<S>[]): readonly Action<S>[] =>
+export const sortByName = <S>(actions: readonly Action<S>[]): readonly Action<S>[] =>
   actions.toSorted((a, b) => (a.name < b.name ? -1 : 1))
 
 const known = new WeakMap<object, readonly NamedAction[]>()
@@ -20,22 +20,22 @@ const known = new WeakMap<object, readonly NamedAction[]>()
 export function namedActions<S>(actions: readonly Action<S>[]): readonly NamedAction[] {
   const named =
     known.get(actions) ??
-    sortedByName(actions).map((one) => ({ number: actions.indexOf(one), kind: one.kind, hash: hashOf(one.name) }))
+    sortByName(actions).map((one) => ({ number: actions.indexOf(one), kind: one.kind, hash: hashName(one.name) }))
   known.set(actions, named)
   return named
 }
 
-export const hashOf = (name: string): number =>
-  [...name].reduce((hash, letter) => bitsOf(hash, letter.charCodeAt(0)), 1)
+export const hashName = (name: string): number =>
+  [...name].reduce((hash, letter) => mixHash(hash, letter.charCodeAt(0)), 1)
 
 /**
- * Draws one random number for all actions. `bitsOf` turns it into a number for each of them. So an action takes nothing from
+ * Draws one random number for all actions. `mixHash` turns it into a number for each of them. So an action takes nothing from
  * the random source, and one more action leaves the numbers of all others the same.
  */
 export const drawSalt = (random: RandomSource): number => random.nextInt(0, 2 ** 30 - 1)
 
 /** 32 random bits, from a salt and the hash of a name. This is the last step of MurmurHash3. */
-export function bitsOf(salt: number, hash: number): number {
+export function mixHash(salt: number, hash: number): number {
   let bits = salt ^ hash
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b)
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35)
@@ -44,4 +44,4 @@ export function bitsOf(salt: number, hash: number): number {
 
 /** A whole number from 0 up to `count`, which is not included. */
 export const numberBelow = (count: number, salt: number, { hash }: NamedAction): number =>
-  (bitsOf(salt, hash) >>> 2) % count
+  (mixHash(salt, hash) >>> 2) % count

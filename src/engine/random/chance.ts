@@ -1,4 +1,4 @@
-import { bitsOf, drawSalt } from "./by-name.ts"
+import { drawSalt, mixHash } from "./by-name.ts"
 import type { RandomSource } from "./picker.ts"
 
 /** An item whose random draws derive from its `hash`. So one more item in a list changes nothing for the others. */
@@ -19,9 +19,9 @@ export interface Chance {
   shuffled<T extends Hashed>(items: readonly T[], weightOf?: (item: T) => number): T[]
 }
 
-export function chanceOf(random: RandomSource): Chance {
+export function newChance(random: RandomSource): Chance {
   const below = (count: number): number => random.nextInt(0, count - 1)
-  const fraction = (salt: number, hash = 0): number => ((bitsOf(salt, hash) >>> 0) + 0.5) / 2 ** 32
+  const fraction = (salt: number, hash = 0): number => ((mixHash(salt, hash) >>> 0) + 0.5) / 2 ** 32
   return {
     below,
     happens: (probability) => probability > 0 && fraction(drawSalt(random)) < probability,

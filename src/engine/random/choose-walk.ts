@@ -1,4 +1,4 @@
-import { componentCount } from "../memo/place.ts"
+import { countComponents } from "../memo/place.ts"
 import { newRowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
@@ -6,12 +6,12 @@ import { initialState } from "../walk.ts"
 import { newDistinctStates } from "./distinct-states.ts"
 import { PlainWalk } from "./plain-walk.ts"
 import { RowWalk } from "./row-walk.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** Chooses the kind of walk for each run, by what the runs before it have shown. */
 export interface WalkChooser<S extends object> {
   /** The walk for the next run, given the steps of the last one. */
-  next(lastSteps: number): Walk<S>
+  next(lastSteps: number): ModelWalk<S>
 }
 
 /** Values and branches to remember, at some hundred bytes each. Beyond this, everything is forgotten, and remembered again. */
@@ -20,26 +20,26 @@ const weightMax = 2_000_000
 const componentsMax = 200
 
 /** Remembering pays if, in so many steps, the model's code runs at most `evaluationsMax` times a step on average. */
-interface Checkpoint {
+interface CostCheck {
   readonly steps: number
   readonly evaluationsMax: number
 }
 
 /** This checkpoint repeats after each list. A trial ends early for a model in which nearly everything is new. */
-const steady: Checkpoint = { steps: 2_000, evaluationsMax: 2 }
-const trial: readonly Checkpoint[] = [
+const steady: CostCheck = { steps: 2_000, evaluationsMax: 2 }
+const trial: readonly CostCheck[] = [
   { steps: 250, evaluationsMax: 12 },
   { steps: 1_750, evaluationsMax: 3 },
 ]
-const patient: readonly Checkpoint[] = [{ steps: 4_000, evaluationsMax: 4 }]
+const longTrial: readonly CostCheck[] = [{ steps: 4_000, evaluationsMax: 4 }]
 
 /** Plain runs change to rows when this many steps bring few new values. A model with `valuesMax` of them stays plain. */
 const repeating = { steps: 500, newValuesMax: 50, valuesMax: 10_000 } as const
 
 /** A walk, and the decision on the next one after a run of so many steps. */
-interface Stage<S extends object> {
-  readonly walk: Walk<S>
-  after(steps: number): Stage<S> | undefined
+interface WalkPhase<S extends object> {
+  readonly walk: ModelWalk<S>
+  after(steps: number): WalkPhase<S> | undefined
 }
 
 /** By model: the chooser of the last exploration. Another one with the same properties uses what it remembers. */
@@ -57,12 +57,12 @@ export function walkChooserOf<S extends object>(model: Model<S>, properties: rea
 
 /** For a few runs of a model. Remembering would not pay before they are over. */
 export function plainWalks<S extends object>(model: Model<S>, properties: readonly Property<S>[]): WalkChooser<S> {
-  let walk: Walk<S> | undefined
+  let walk: ModelWalk<S> | undefined
   return { next: () => (walk ??= new PlainWalk(model, properties)) }
 }
 
 function newWalkChooser<S extends object>(model: Model<S>, properties: readonly Property<S>[]): WalkChooser<S> {
-  function overRows(checkpoints: readonly Checkpoint[], otherwise: () => Stage<S>): Stage<S> {
+  function overRows(checkpoints: readonly CostCheck[], otherwise: () => WalkPhase<S>): WalkPhase<S> {
     const rowModel = newRowModel(model, properties)
     let steps = 0
     let evaluationsBefore = 0
@@ -78,14 +78,14 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
         steps = 0
         evaluationsBefore = evaluations
         checks += 1
-        return rowModel.weight() > weightMax ? overRows(patient, otherwise) : undefined
+        return rowModel.weight() > weightMax ? overRows(longTrial, otherwise) : undefined
       },
     }
   }
 
-  function untilValuesRepeat(): Stage<S> {
+  function untilValuesRepeat(): WalkPhase<S> {
     const walk = new PlainWalk(model, properties)
-    const forGood: Stage<S> = { walk, after: () => undefined }
+    const forGood: WalkPhase<S> = { walk, after: () => undefined }
     const values = newDistinctStates(repeating.valuesMax)
     let steps = 0
     let valuesBefore = 0
@@ -100,17 +100,17 @@ function newWalkChooser<S extends object>(model: Model<S>, properties: readonly 
         valuesBefore = values.count()
         if (!isRepeating && !values.isFull()) return undefined
         walk.watchValues(null)
-        return values.isFull() ? forGood : overRows(patient, () => forGood)
+        return values.isFull() ? forGood : overRows(longTrial, () => forGood)
       },
     }
   }
 
   initialState(model)
-  let stage = componentCount(model) > componentsMax ? untilValuesRepeat() : overRows(trial, untilValuesRepeat)
+  let phase = countComponents(model) > componentsMax ? untilValuesRepeat() : overRows(trial, untilValuesRepeat)
   return {
     next(lastSteps) {
-      stage = stage.after(lastSteps) ?? stage
-      return stage.walk
+      phase = phase.after(lastSteps) ?? phase
+      return phase.walk
     },
   }
 }

@@ -35,7 +35,7 @@ const probabilities = {
  * once. A run draws these places in one of two ways. By action, a rare step gets as much attention as a frequent one. By depth,
  * a chain of the same few messages is cut at any link.
  */
-export class Delays {
+export class StepDelays {
   readonly #chance: Chance
   #holds: Hold[] = []
   readonly #mayBeHeld: Set<number>

@@ -1,11 +1,11 @@
 import { QuorateError } from "../../support/errors.ts"
 import { isObject, sameData } from "../data.ts"
 import type { Model, Step } from "../model.ts"
-import { enabledOf, findStep, initialState, isEnabled } from "../walk.ts"
+import { findStep, initialState, isEnabled, listEnabledSteps } from "../walk.ts"
 import { type RunPath, tryStep } from "./path.ts"
 
 /** A point of a run at which a changed model and its original disagree. */
-export interface Difference {
+export interface ModelDifference {
   /** The action, and the fields that differ after it. Differences with the same signature are alike. */
   readonly signature: string
   /** The number of steps after which it shows. */
@@ -20,7 +20,7 @@ export function* findDifferences<S extends object>(
   changed: Model<S>,
   original: Model<S>,
   { steps, states }: RunPath<S>,
-): Generator<Difference, undefined> {
+): Generator<ModelDifference, undefined> {
   if (!sameData(states[0], initialState(original))) yield { signature: "start", length: 0 }
   const stride = Math.ceil(states.length / guardComparisons)
   for (const [length, state] of states.entries()) {
@@ -34,15 +34,15 @@ export function* findDifferences<S extends object>(
 
 /** The signature of a step that the original rejects, or that leads to another state there. */
 function compareStep<S extends object>(original: Model<S>, before: S, step: Step, after: S): string | undefined {
-  const expected = unlessForeign(() => tryStep(original, before, step))
+  const expected = ignoreModelError(() => tryStep(original, before, step))
   if (expected === undefined) return `${step.action} is enabled`
   if (sameData(expected, after)) return undefined
-  return `${step.action} changes ${[...new Set(differingFields(expected, after, ""))].sort().join()}`
+  return `${step.action} changes ${[...new Set(findDifferingFields(expected, after, ""))].sort().join()}`
 }
 
 /** The signatures of the steps that only the original enables. */
 function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, state: S): readonly string[] {
-  const expected = unlessForeign(() => enabledOf(original.actions, state)) ?? []
+  const expected = ignoreModelError(() => listEnabledSteps(original.actions, state)) ?? []
   return expected.flatMap((step) => {
     const own = findStep(changed, state, step)
     return own !== undefined && isEnabled(state, own) ? [] : [`${step.action} is disabled`]
@@ -50,7 +50,7 @@ function compareGuards<S extends object>(changed: Model<S>, original: Model<S>, 
 }
 
 /** The original may fail in a state that it could never reach. That is no bug of the model. */
-function unlessForeign<T>(compute: () => T): T | undefined {
+function ignoreModelError<T>(compute: () => T): T | undefined {
   try {
     return compute()
   } catch (error) {
@@ -60,10 +60,10 @@ function unlessForeign<T>(compute: () => T): T | undefined {
 }
 
 /** The innermost fields that differ. Keys with a digit name a server or a partition, and count as their parent. */
-function differingFields(a: unknown, b: unknown, field: string): readonly string[] {
+function findDifferingFields(a: unknown, b: unknown, field: string): readonly string[] {
   if (sameData(a, b)) return []
   if (!isObject(a) || !isObject(b) || Array.isArray(a)) return [field]
   return Object.keys({ ...a, ...b }).flatMap((key) =>
-    differingFields(Reflect.get(a, key), Reflect.get(b, key), /\d/.test(key) ? field : key),
+    findDifferingFields(Reflect.get(a, key), Reflect.get(b, key), /\d/.test(key) ? field : key),
   )
 }

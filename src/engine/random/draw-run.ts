@@ -1,21 +1,21 @@
-import { affordable } from "../budgets.ts"
-import type { Broken } from "../judge.ts"
+import { withoutUnbudgetedActions } from "../budgets.ts"
+import type { ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Step } from "../model.ts"
 import { replay } from "../replay.ts"
 import type { Violation } from "../report.ts"
 import { hasEvents, type Strategy } from "../strategies.ts"
-import { violationOf } from "../violation.ts"
+import { createViolation } from "../violation.ts"
 import { enabledSteps } from "../walk.ts"
 import type { WalkChooser } from "./choose-walk.ts"
-import { confirmRun, type Judged } from "./confirm-run.ts"
-import type { Focus } from "./event-kinds.ts"
-import { events } from "./events.ts"
+import { type CheckedModel, confirmRun } from "./confirm-run.ts"
+import type { RunFocus } from "./event-kinds.ts"
+import { generateEventRun } from "./events.ts"
 import { healWalk } from "./heal-walk.ts"
 import type { RunPath } from "./path.ts"
 import type { OnTried, RandomSource } from "./picker.ts"
-import { races } from "./races.ts"
+import { generateRaceRun } from "./races.ts"
 import { newPicker } from "./strategy.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** A random run of a model. It ends where it violates a property. */
 export interface Run {
@@ -25,18 +25,18 @@ export interface Run {
 }
 
 /** A run whose steps still refer to their actions. */
-export interface DrawnRun<S> {
+export interface GeneratedRun<S> {
   readonly steps: readonly EnabledStep<S>[]
   readonly violation?: Violation
 }
 
 /** What all runs of one exploration share. */
-export interface RunContext<S extends object> extends Judged<S> {
+export interface RandomRunContext<S extends object> extends CheckedModel<S> {
   readonly walks: WalkChooser<S>
   /** Steps of the last run, by which the next walk is chosen. */
   readonly lastRun: { steps: number }
   readonly strategy: Strategy
-  readonly focus?: Focus
+  readonly focus?: RunFocus
   /** States in a run, the initial one included. */
   readonly depth: number
   readonly healEvery: number
@@ -45,9 +45,9 @@ export interface RunContext<S extends object> extends Judged<S> {
 
 /** Receives what happens in runs. After a step, the walk is in the state that the step leads to. */
 export interface RunObserver<S extends object> {
-  onRun(walk: Walk<S>): void
+  onRun(walk: ModelWalk<S>): void
   onTried: OnTried<S>
-  onStep(step: EnabledStep<S>, walk: Walk<S>): void
+  onStep(step: EnabledStep<S>, walk: ModelWalk<S>): void
   onHealed(steps: number): void
   /** Called before each step; true ends the run. */
   shouldStop(): boolean
@@ -58,18 +58,18 @@ export interface RunObserver<S extends object> {
  * Such a run has a random length, because later steps often repair by chance what could not have healed on its own.
  * The steps of healing are checked like all others. An empty `path` is filled with the run and its full healing.
  */
-export function drawRun<S extends object>(
-  context: RunContext<S>,
+export function generateRun<S extends object>(
+  context: RandomRunContext<S>,
   random: RandomSource,
   observer: RunObserver<S>,
   path?: RunPath<S>,
-): DrawnRun<S> {
-  const { judge, depth, lastRun, strategy } = context
+): GeneratedRun<S> {
+  const { checker, depth, lastRun, strategy } = context
   const walk = context.walks.next(lastRun.steps)
   lastRun.steps = 0
   walk.begin()
-  const pick = pickerOf(context, walk, random, observer.onTried)
-  const heals = judge.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
+  const pick = createPicker(context, walk, random, observer.onTried)
+  const heals = checker.endings.length > 0 && random.nextInt(1, context.healEvery) === 1
   const length = heals && !hasEvents(strategy) ? random.nextInt(0, depth - 1) : depth - 1
   const steps: EnabledStep<S>[] = []
   const record = (step: number): void => {
@@ -80,9 +80,9 @@ export function drawRun<S extends object>(
   observer.onRun(walk)
   if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: true }) }
   while (steps.length < length) {
-    if (judge.deadlock !== undefined && isStuck(walk)) {
-      const broken = deadlockAfter(context, steps)
-      if (broken !== null) return { steps, violation: violationOf(broken, steps, { shortest: null }) }
+    if (checker.deadlock !== undefined && isStuck(walk)) {
+      const broken = findDeadlock(context, steps)
+      if (broken !== null) return { steps, violation: createViolation(broken, steps, { shortest: null }) }
     }
     const number = observer.shouldStop() ? undefined : pick()
     if (number === undefined) break
@@ -94,18 +94,24 @@ export function drawRun<S extends object>(
     observer.onStep(step, walk)
     if (walk.isBroken) return { steps, violation: confirmRun(context, steps, { shortest: null }) }
   }
-  return heals ? judgeHealing(context, walk, steps, observer, record) : { steps }
+  return heals ? checkHealing(context, walk, steps, observer, record) : { steps }
 }
 
-function pickerOf<S extends object>(
-  { model, judge: { endings }, strategy, focus = {} }: RunContext<S>,
-  walk: Walk<S>,
+function createPicker<S extends object>(
+  { model, checker: { endings }, strategy, focus = {} }: RandomRunContext<S>,
+  walk: ModelWalk<S>,
   random: RandomSource,
   onTried: OnTried<S>,
 ): () => number | undefined {
-  const { actions } = affordable(model)
+  const { actions } = withoutUnbudgetedActions(model)
   if (hasEvents(strategy)) {
-    const steps = { events, races }[strategy](walk, { actions, random, onTried, endings, focus })
+    const steps = { events: generateEventRun, races: generateRaceRun }[strategy](walk, {
+      actions,
+      random,
+      onTried,
+      endings,
+      focus,
+    })
     return () => steps.next().value
   }
   const pick = newPicker(actions, strategy, random, onTried)
@@ -113,18 +119,18 @@ function pickerOf<S extends object>(
 }
 
 /** Settles the system in each way that is checked. A step that violates a property on the way becomes the last step of the run. */
-function judgeHealing<S extends object>(
-  context: RunContext<S>,
-  walk: Walk<S>,
+function checkHealing<S extends object>(
+  context: RandomRunContext<S>,
+  walk: ModelWalk<S>,
   steps: readonly EnabledStep<S>[],
   observer: RunObserver<S>,
   record: (step: number) => void,
-): DrawnRun<S> {
-  const recorded = context.judge.endings.find(({ faultsStay }) => !faultsStay)
+): GeneratedRun<S> {
+  const recorded = context.checker.endings.find(({ faultsStay }) => !faultsStay)
   const goBack = walk.mark()
-  let run: DrawnRun<S> = { steps }
+  let run: GeneratedRun<S> = { steps }
   let count = 0
-  for (const ending of context.judge.endings) {
+  for (const ending of context.checker.endings) {
     if (count > 0) goBack()
     const healed = healWalk(walk, context.healingStepsMax, ending, ending === recorded ? record : undefined)
     count += healed.steps.length
@@ -143,19 +149,19 @@ function judgeHealing<S extends object>(
 }
 
 /** Whether no possible step changes the state. */
-function isStuck<S extends object>(walk: Walk<S>): boolean {
+function isStuck<S extends object>(walk: ModelWalk<S>): boolean {
   for (const step of walk.all(() => true)) if (walk.changes(step)) return false
   return true
 }
 
 /** The deadlock at the end of some steps, unless the state is an end. */
-function deadlockAfter<S extends object>(
-  { model, judge }: RunContext<S>,
+function findDeadlock<S extends object>(
+  { model, checker }: RandomRunContext<S>,
   steps: readonly EnabledStep<S>[],
-): Broken | null {
+): ViolatedProperty | null {
   const { states } = replay(model, steps)
   const last = states.at(-1) as S
-  return judge.deadlock !== undefined && judge.isStuck(enabledSteps(model, last), last)
-    ? { property: judge.deadlock.name, where: {} }
+  return checker.deadlock !== undefined && checker.isStuck(enabledSteps(model, last), last)
+    ? { property: checker.deadlock.name, where: {} }
     : null
 }

@@ -1,7 +1,7 @@
 import { type Action, type ActionKind, budgetLeft, hasChoices, type Step } from "../model.ts"
-import { hashOf, type NamedAction, namedActions } from "./by-name.ts"
+import { hashName, type NamedAction, namedActions } from "./by-name.ts"
 import type { Chance } from "./chance.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** A kind of fault or request: the actions that spend one budget, or one action without a budget. */
 export interface EventKind {
@@ -16,7 +16,7 @@ export interface EventKind {
 }
 
 /** The numbers of a model's actions, by their part in a run. */
-export interface Cast {
+export interface ActionRoles {
   readonly kinds: readonly EventKind[]
   /** The request with the largest budget: the work that the system is for. */
   readonly load: EventKind | undefined
@@ -25,7 +25,7 @@ export interface Cast {
 }
 
 /** What a search knows about the best use of some runs. */
-export interface Focus {
+export interface RunFocus {
   /** Budgets that the runs prefer. */
   readonly favoured?: readonly string[]
   /** The actions of a part that works by itself. In `races`, the rest of the protocol waits until the run heals. */
@@ -53,11 +53,11 @@ const countsWithEqualWeights = [3, 4, 6, 8]
 const favouredBoosts = [1, 4, 4]
 const notReadyBoost = 1.5
 
-const casts = new WeakMap<object, Cast>()
+const rolesCache = new WeakMap<object, ActionRoles>()
 
 /** Groups the actions of a model by their role. The walk must be in the initial state. */
-export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
-  const known = casts.get(actions)
+export function classifyActions<S>(actions: readonly Action<S>[], walk: ModelWalk<S>): ActionRoles {
+  const known = rolesCache.get(actions)
   if (known !== undefined) return known
   const ofKinds = (...kinds: readonly ActionKind[]): readonly NamedAction[] =>
     namedActions(actions).filter(({ number, kind }) => kinds.includes(kind) && hasChoices(actions[number] as Action<S>))
@@ -69,7 +69,7 @@ export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
   const kinds = [...byBudget].map(([budget, numbers]) => ({
     name: budget,
     actions: numbers,
-    hash: hashOf(budget),
+    hash: hashName(budget),
     weight: weightOfBudget(budgetLeft(walk.state(), budget) || 1),
     isReady: numbers.some((number) => walk.many(number) > 0),
   }))
@@ -79,7 +79,7 @@ export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
     )
     .toSorted((a, b) => b.weight - a.weight)
   const cast = { kinds, load, protocol: ofKinds("protocol"), repairs: ofKinds("healing").map(({ number }) => number) }
-  casts.set(actions, cast)
+  rolesCache.set(actions, cast)
   return cast
 }
 
@@ -91,7 +91,7 @@ export function castOf<S>(actions: readonly Action<S>[], walk: Walk<S>): Cast {
 export function drawKinds(
   kinds: readonly EventKind[],
   chance: Chance,
-  { favoured = [] }: Focus,
+  { favoured = [] }: RunFocus,
   how?: "few",
 ): readonly EventKind[] {
   const { exponents, counts } = ranges[how ?? "usual"]

@@ -1,20 +1,20 @@
 import type { Step } from "../model.ts"
 import type { Chance } from "./chance.ts"
-import { Delays } from "./delays.ts"
-import { drawKinds, type EventKind, type Focus } from "./event-kinds.ts"
-import { Moves, type Start, type Steps } from "./moves.ts"
-import type { Walk } from "./walk.ts"
+import { StepDelays } from "./delays.ts"
+import { drawKinds, type EventKind, type RunFocus } from "./event-kinds.ts"
+import { type EventRunStart, StepChooser, type StepGenerator } from "./moves.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /**
  * A run as a few events: faults, requests, repairs and late messages. After each, the protocol runs until nothing moves. So
  * events meet a cluster that has done its work, and no steps are wasted. The run departs from this default order in a few places:
  * it holds back some steps, and some events come in the middle of the protocol.
  */
-export const events = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
-  new EventRun(new Moves(walk, start), start.focus).steps(start.focus)
+export const generateEventRun = <S extends object>(walk: ModelWalk<S>, start: EventRunStart<S>): StepGenerator =>
+  new EventRun(new StepChooser(walk, start), start.focus).steps(start.focus)
 
 /** Something that can happen next. It returns its step, if it has one. */
-interface Option {
+interface NextEvent {
   readonly weight: number
   readonly happen: () => number | undefined
 }
@@ -47,9 +47,9 @@ const probabilities = {
 const weights = { repair: 2, takeHeldStep: 2.5, releaseHold: 0.7, rareFactor: 2, repeatFactor: 0.5 } as const
 
 class EventRun<S extends object> {
-  readonly #walk: Walk<S>
+  readonly #walk: ModelWalk<S>
   readonly #chance: Chance
-  readonly #moves: Moves<S>
+  readonly #moves: StepChooser<S>
   readonly #repairs: readonly number[]
   readonly #used = new Set<EventKind>()
   #kinds: readonly EventKind[]
@@ -57,23 +57,23 @@ class EventRun<S extends object> {
   readonly #order: readonly number[]
   readonly #skips: number
   #turn = 0
-  readonly #delays: Delays
+  readonly #delays: StepDelays
 
-  constructor(moves: Moves<S>, focus: Focus) {
-    const { walk, cast, chance } = moves
+  constructor(moves: StepChooser<S>, focus: RunFocus) {
+    const { walk, roles, chance } = moves
     this.#walk = walk
     this.#chance = chance
     this.#moves = moves
-    this.#repairs = cast.repairs
-    this.#kinds = drawKinds(cast.kinds, chance, focus)
-    this.#order = chance.shuffled(cast.protocol).map(({ number }) => number)
+    this.#repairs = roles.repairs
+    this.#kinds = drawKinds(roles.kinds, chance, focus)
+    this.#order = chance.shuffled(roles.protocol).map(({ number }) => number)
     this.#skips = chance.pick(ranges.skipTurn)
-    this.#delays = new Delays(cast.protocol, chance)
+    this.#delays = new StepDelays(roles.protocol, chance)
   }
 
-  *steps({ opening, prefix }: Focus): Steps {
+  *steps({ opening, prefix }: RunFocus): StepGenerator {
     const chance = this.#chance
-    const hurries = chance.pick(ranges.skipSettling)
+    const skipSettling = chance.pick(ranges.skipSettling)
     const load = chance.pick(ranges.request)
     if (opening !== undefined) yield* this.#follow(opening)
     if (prefix !== undefined) yield* this.#followPrefix(prefix)
@@ -85,13 +85,13 @@ class EventRun<S extends object> {
       const request = this.#moves.load(load)
       if (request !== undefined) {
         yield request
-        if (!chance.happens(hurries)) yield* this.#settle()
+        if (!chance.happens(skipSettling)) yield* this.#settle()
       }
       const option = this.#drawOption()
       const step = option?.happen()
       if (step !== undefined) yield step
       this.#delays.afterEvent()
-      if (option !== undefined && chance.happens(hurries)) continue
+      if (option !== undefined && chance.happens(skipSettling)) continue
       const isAtRest = yield* this.#settle()
       if (isAtRest && step !== undefined && this.#heldSteps().length === 0 && this.#moves.isUnhealed()) return
     }
@@ -99,7 +99,7 @@ class EventRun<S extends object> {
   }
 
   /** Healing follows one fixed schedule. So most runs do a part of its work before, in an order of their own. */
-  *#end(): Steps {
+  *#end(): StepGenerator {
     if (this.#chance.happens(probabilities.endUnsettled)) return
     this.#kinds = []
     this.#delays.end()
@@ -113,7 +113,7 @@ class EventRun<S extends object> {
   }
 
   /** Takes the given steps or their beginning, as far as they are possible. Now and then it omits one, or adds an event. */
-  *#follow(steps: readonly Step[]): Steps {
+  *#follow(steps: readonly Step[]): StepGenerator {
     const chance = this.#chance
     const departs = chance.pick([0, 1, 2]) / steps.length
     const length = chance.happens(probabilities.wholeOpening) ? steps.length : chance.below(steps.length + 1)
@@ -126,7 +126,7 @@ class EventRun<S extends object> {
   }
 
   /** Takes all the steps. Half of the runs add an event on the way, since the harm may need something to happen first. */
-  *#followPrefix(steps: readonly Step[]): Steps {
+  *#followPrefix(steps: readonly Step[]): StepGenerator {
     const chance = this.#chance
     if (chance.happens(0.5)) return yield* this.#moves.follow(steps)
     const at = chance.below(steps.length + 1)
@@ -137,13 +137,13 @@ class EventRun<S extends object> {
     yield* this.#moves.follow(steps.slice(at))
   }
 
-  #drawOption(): Option | undefined {
+  #drawOption(): NextEvent | undefined {
     const options = this.#options().map((one, hash) => ({ ...one, hash }))
     return this.#chance.shuffled(options, ({ weight }) => weight)[0]
   }
 
-  #options(): readonly Option[] {
-    const options: Option[] = this.#kinds
+  #options(): readonly NextEvent[] {
+    const options: NextEvent[] = this.#kinds
       .filter(({ actions }) => this.#moves.isPossible(actions))
       .map((kind) => ({
         weight:
@@ -178,7 +178,7 @@ class EventRun<S extends object> {
         const step = this.#turnOf(action)
         hasWaited ||= step === "waits"
         if (step === undefined || step === "waits") continue
-        yield this.#seized() ?? step
+        yield this.#drawTransientFault() ?? step
         if (this.#delays.interrupts(action)) return false
       }
       if (!hasWaited && seen.has(this.#walk.low)) return true
@@ -202,7 +202,7 @@ class EventRun<S extends object> {
   }
 
   /** A fault that may be possible only now, while the protocol is at work. */
-  #seized(): number | undefined {
+  #drawTransientFault(): number | undefined {
     const kind = this.#kinds.find(
       ({ isReady, actions }) =>
         !isReady && this.#moves.isPossible(actions) && this.#chance.happens(probabilities.transientFault),

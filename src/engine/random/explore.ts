@@ -2,15 +2,15 @@ import { QuorateError } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { RandomReport, RunTally, Violation } from "../report.ts"
-import { firstViolation, type RunSearch, violationAgain } from "./first-violation.ts"
+import { findFirstViolation, type RunSearch, reproduceViolation } from "./first-violation.ts"
 import type { ExploreOptions } from "./options.ts"
-import { randomReport } from "./random-report.ts"
+import { buildRandomReport } from "./random-report.ts"
 import { RunArbitrary } from "./run-arbitrary.ts"
 import { newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
 import { newRunSetup } from "./run-setup.ts"
 import { shareRuns } from "./shared-runs.ts"
-import { inOrder, rangeOf } from "./tally.ts"
+import { computeShardRange, readTalliesInOrder } from "./tally.ts"
 
 const defaults = {
   runs: 1_000,
@@ -48,7 +48,7 @@ export function explore<S extends object>(
     throw new QuorateError("USAGE", "options path, shard and tallies: expected one of them at most")
   const setup = newRunSetup(model, properties, options)
   const counter = newRunCounter(model, properties, resolved)
-  const range = shard === undefined ? { from: 0, to: runs } : rangeOf(shard, runs)
+  const range = shard === undefined ? { from: 0, to: runs } : computeShardRange(shard, runs)
   const shared = crew && shareRuns(crew, setup, counter, resolved)
   const searchTo = (shrinkTo: "quick" | "thorough"): RunSearch<S> => ({
     runsFor: (observer) => new RunArbitrary({ ...setup, shrinkTo, shouldStop }, observer),
@@ -65,7 +65,7 @@ export function explore<S extends object>(
     const wanted = extraRuns.factor * (from - range.from)
     const end = from + (options.extraRuns ?? Math.min(extraRuns.max, Math.max(extraRuns.min, wanted)))
     for (let count = 0; count < extraCounterexamplesMax && from < end && best.length > 1 && !isStopped; count += 1) {
-      const other = firstViolation(quick, { from, to: end }, first.property)
+      const other = findFirstViolation(quick, { from, to: end }, first.property)
       if (other === undefined) break
       from = firstNumber(other.path) + 1
       if (other.length < best.length) best = other
@@ -76,7 +76,10 @@ export function explore<S extends object>(
   /** Makes all runs that are counted. Returns the best violation, which is not shrunk thoroughly yet. */
   function makeRuns(): Violation | undefined {
     try {
-      const first = firstViolation(tallies === undefined ? quick : { ...quick, source: inOrder(tallies) }, range)
+      const first = findFirstViolation(
+        tallies === undefined ? quick : { ...quick, source: readTalliesInOrder(tallies) },
+        range,
+      )
       const to = first === undefined ? range.to : firstNumber(first.path) + 1
       tally = shard && counter.tally({ from: range.from, to }, first?.property)
       return first && shortestLike(first)
@@ -87,17 +90,17 @@ export function explore<S extends object>(
 
   function searchAll(): Violation | undefined {
     const thorough = searchTo("thorough")
-    if (path) return firstViolation(thorough, { from: firstNumber(path), to: firstNumber(path) + 1 })
+    if (path) return findFirstViolation(thorough, { from: firstNumber(path), to: firstNumber(path) + 1 })
     const best = makeRuns()
     if (best === undefined || isStopped) return best
-    const shrunk = violationAgain(thorough, firstNumber(best.path), { property: best.property })
+    const shrunk = reproduceViolation(thorough, firstNumber(best.path), { property: best.property })
     return shrunk === undefined || shrunk.length > best.length ? best : shrunk
   }
 
   const found = searchAll()
   const violation = found && isStopped && found.shortest !== true ? { ...found, shrinkingStopped: true } : found
   return {
-    ...randomReport(properties, resolved, violation, { ...counter.counts(), isStopped }),
+    ...buildRandomReport(properties, resolved, violation, { ...counter.counts(), isStopped }),
     ...(tally && { tally }),
   }
 }

@@ -20,7 +20,7 @@ export interface RunSearch<S extends object> {
  * `fc.check` to the same trace. `fc.check` itself is not used: the global settings and plugins of a project could end it early,
  * or skip a run that violates a property.
  */
-export function firstViolation<S extends object>(
+export function findFirstViolation<S extends object>(
   search: RunSearch<S>,
   { from, to }: RunRange,
   property?: string,
@@ -33,7 +33,7 @@ export function firstViolation<S extends object>(
     if (tally === undefined) {
       const drawn = runs.generate(seeds(number), undefined)
       const { violation } = drawn.value
-      if (violation !== undefined && isWanted(violation.property)) return shrunk(runs, drawn, `${number}`)
+      if (violation !== undefined && isWanted(violation.property)) return shrinkFully(runs, drawn, `${number}`)
       if (violation === undefined && counter.isStopped()) return undefined
       number += 1
     } else {
@@ -41,7 +41,7 @@ export function firstViolation<S extends object>(
       number = tally.to
       const { broken } = tally
       if (broken !== null && isWanted(broken.property))
-        return violationAgain(search, number - 1, broken) ?? refuse(number - 1, broken.property)
+        return reproduceViolation(search, number - 1, broken) ?? refuse(number - 1, broken.property)
       if (number < to && counter.watch()) return undefined
     }
   }
@@ -49,7 +49,7 @@ export function firstViolation<S extends object>(
 }
 
 /** Makes a run again without counting it, and shrinks its violation. `steps` ends it where it was stopped the first time. */
-export function violationAgain<S extends object>(
+export function reproduceViolation<S extends object>(
   { runsFor, seeds }: RunSearch<S>,
   number: number,
   { property, steps = Number.POSITIVE_INFINITY }: { readonly property: string; readonly steps?: number },
@@ -57,7 +57,7 @@ export function violationAgain<S extends object>(
   let taken = 0
   const runs = runsFor({ ...(noObserver as RunObserver<S>), shouldStop: () => taken++ >= steps })
   const drawn = runs.generate(seeds(number), undefined)
-  return drawn.value.violation?.property === property ? shrunk(runs, drawn, `${number}`) : undefined
+  return drawn.value.violation?.property === property ? shrinkFully(runs, drawn, `${number}`) : undefined
 }
 
 function refuse(number: number, property: string): never {
@@ -67,9 +67,9 @@ function refuse(number: number, property: string): never {
   )
 }
 
-function shrunk(runs: fc.Arbitrary<Run>, found: fc.Value<Run>, path: string): Violation | undefined {
+function shrinkFully(runs: fc.Arbitrary<Run>, found: fc.Value<Run>, path: string): Violation | undefined {
   const [next] = runs.shrink(found.value, found.context).take(1)
-  if (next !== undefined) return shrunk(runs, next, `${path}:0`)
+  if (next !== undefined) return shrinkFully(runs, next, `${path}:0`)
   const { violation } = found.value
   return violation && { ...violation, path }
 }

@@ -1,14 +1,14 @@
 import { runSchedule } from "../fair-schedule.ts"
-import { type Ending, type Healed, isFairIn } from "../healing.ts"
-import type { Walk } from "./walk.ts"
+import { type HealingMode, type HealingResult, isFairIn } from "../healing.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** Like `heal`, from the current state of a walk. It ends at a step that violates a property. */
 export function healWalk<S extends object>(
-  walk: Walk<S>,
+  walk: ModelWalk<S>,
   stepsMax: number,
-  ending: Ending = {},
+  ending: HealingMode = {},
   onStep?: (step: number) => void,
-): Healed<S> {
+): HealingResult<S> {
   const isFair = isFairIn(ending)
   function possible(isNew: (step: number) => boolean, idle: number): readonly number[] {
     const steps: number[] = []

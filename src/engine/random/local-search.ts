@@ -1,9 +1,9 @@
 import type { EnabledStep } from "../model.ts"
 import type { AllowedSteps } from "./allowed-steps.ts"
-import type { Finding, TraceTester } from "./trace-tester.ts"
+import type { ShrinkFinding, TraceTester } from "./trace-tester.ts"
 
 /** What a local search may do. */
-export interface SearchLimits<S> {
+export interface LocalSearchLimits<S> {
   readonly allowedSteps: AllowedSteps<S>
   readonly stepsMax: number
   /** States to make, known ones included. */
@@ -19,7 +19,7 @@ interface FoundPath<S> {
   readonly replaces?: number
 }
 
-export interface LocalResult<S> {
+export interface LocalSearchResult<S> {
   readonly path: FoundPath<S> | null
   /** Whether everything within `stepsMax` was searched. */
   readonly exhausted: boolean
@@ -38,7 +38,11 @@ interface Node<S> {
  * the one with the fewest faults. With `later`, it also looks for the short cut that saves the most steps. It is limited in
  * states and not in time, so the result is always the same.
  */
-export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, limits: SearchLimits<S>): LocalResult<S> {
+export function searchFrom<S extends object>(
+  tester: TraceTester<S>,
+  from: S,
+  limits: LocalSearchLimits<S>,
+): LocalSearchResult<S> {
   const { stepsMax } = limits
   const end = tester.statesMade() + limits.statesMax
   const start: Node<S> = { state: from, depth: 0, faults: 0, step: null, parent: null }
@@ -46,7 +50,7 @@ export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, li
   let violating: Node<S> | null = null
   let shortCut: { readonly node: Node<S>; readonly replaces: number } | null = null
 
-  function consider(node: Node<S>, finding: Finding<S>): void {
+  function consider(node: Node<S>, finding: ShrinkFinding<S>): void {
     if (finding?.kind !== "target") return
     const isBetter =
       violating === null ||
@@ -55,7 +59,7 @@ export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, li
     if (isBetter) violating = node
   }
 
-  function result(exhausted: boolean): LocalResult<S> {
+  function result(exhausted: boolean): LocalSearchResult<S> {
     if (violating !== null) return { path: { steps: pathTo(violating) }, exhausted }
     if (shortCut !== null) return { path: { steps: pathTo(shortCut.node), replaces: shortCut.replaces }, exhausted }
     return { path: null, exhausted }
@@ -69,7 +73,7 @@ export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, li
       const after = tester.next(node.state, step)
       const faults = node.faults + (step.definition.kind === "fault" ? 1 : 0)
       const reached: Node<S> = { state: after, depth: node.depth + 1, faults, step, parent: node }
-      const finding = tester.judgeStep(node.state, step)
+      const finding = tester.checkStep(node.state, step)
       consider(reached, finding)
       if (finding !== null) continue
       const key = tester.keyOf(after)
@@ -79,7 +83,7 @@ export function searchFrom<S extends object>(tester: TraceTester<S>, from: S, li
         continue
       }
       nodes.set(key, reached)
-      consider(reached, tester.judgeHealed(after))
+      consider(reached, tester.checkHealed(after))
       const replaces = limits.later?.get(key)
       if (replaces !== undefined && replaces - reached.depth > savedBy(shortCut)) shortCut = { node: reached, replaces }
     }

@@ -1,39 +1,39 @@
 import { sameData } from "../data.ts"
-import type { JudgedEnding } from "../judge.ts"
+import type { HealingCheck } from "../judge.ts"
 import type { Action, Step } from "../model.ts"
 import { isEnabled, take } from "../walk.ts"
-import { type Chance, chanceOf } from "./chance.ts"
-import { type Cast, castOf, type Focus } from "./event-kinds.ts"
+import { type Chance, newChance } from "./chance.ts"
+import { type ActionRoles, classifyActions, type RunFocus } from "./event-kinds.ts"
 import { type NoteTried, newNoteTried, type OnTried, type RandomSource } from "./picker.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** Draws to find a step that disables another. They are few, because each one runs an effect. */
 const conflictTriesMax = 6
 
 /** The steps of a run, one by one. The walk takes each before the next one is drawn. */
-export type Steps = Generator<number, undefined>
+export type StepGenerator = Generator<number, undefined>
 
 /** What a run of events or races begins with. */
-export interface Start<S> {
+export interface EventRunStart<S> {
   readonly actions: readonly Action<S>[]
   readonly random: RandomSource
   readonly onTried: OnTried<S>
-  readonly endings: readonly JudgedEnding<S>[]
-  readonly focus: Focus
+  readonly endings: readonly HealingCheck<S>[]
+  readonly focus: RunFocus
 }
 
 /** Finds and draws the steps that are possible in the present state of a walk. */
-export class Moves<S extends object> {
-  readonly walk: Walk<S>
-  readonly cast: Cast
+export class StepChooser<S extends object> {
+  readonly walk: ModelWalk<S>
+  readonly roles: ActionRoles
   readonly chance: Chance
   readonly #noteTried: NoteTried
-  readonly #endings: readonly JudgedEnding<S>[]
+  readonly #endings: readonly HealingCheck<S>[]
 
-  constructor(walk: Walk<S>, { actions, random, onTried, endings }: Start<S>) {
+  constructor(walk: ModelWalk<S>, { actions, random, onTried, endings }: EventRunStart<S>) {
     this.walk = walk
-    this.cast = castOf(actions, walk)
-    this.chance = chanceOf(random)
+    this.roles = classifyActions(actions, walk)
+    this.chance = newChance(random)
     this.#noteTried = newNoteTried(actions, onTried)
     this.#endings = endings
   }
@@ -49,7 +49,7 @@ export class Moves<S extends object> {
   }
 
   /** The possible steps of the protocol. */
-  pending(actions = this.cast.protocol): readonly number[] {
+  pending(actions = this.roles.protocol): readonly number[] {
     const steps: number[] = []
     for (const { number } of actions)
       for (let index = 0, many = this.many(number); index < many; index += 1) steps.push(this.walk.one(number, index))
@@ -69,7 +69,7 @@ export class Moves<S extends object> {
   }
 
   /** Takes steps like the given ones, as far as they are possible. */
-  *follow(steps: readonly Step[]): Steps {
+  *follow(steps: readonly Step[]): StepGenerator {
     for (const wanted of steps) {
       const step = this.stepLike(wanted)
       if (step !== undefined) yield step
@@ -92,13 +92,13 @@ export class Moves<S extends object> {
 
   /** A request of the usual work, with some probability. Most faults do harm only to work before or after them. */
   load(probability: number): number | undefined {
-    const actions = this.cast.load?.actions ?? []
+    const actions = this.roles.load?.actions ?? []
     return this.chance.happens(probability) && this.isPossible(actions) ? this.stepOf(actions) : undefined
   }
 
   /** Later events may repair by chance what would not heal by itself. So a run ends at once in such a state, and is checked there. */
   isUnhealed(): boolean {
-    const due = this.#endings.filter(({ faultsStay }) => faultsStay === true || !this.isPossible(this.cast.repairs))
+    const due = this.#endings.filter(({ faultsStay }) => faultsStay === true || !this.isPossible(this.roles.repairs))
     return due.some((ending) => ending.ofSettled(this.walk.state()) !== null)
   }
 }

@@ -6,16 +6,16 @@ type Weights = Readonly<Record<ActionKind, number>>
 
 /** How likely each kind of action is in a calm phase, and in a burst of faults. */
 const kinds = {
-  calm: { protocol: 8, workload: 4, healing: 4, fault: 1 },
+  quiet: { protocol: 8, workload: 4, healing: 4, fault: 1 },
   burst: { protocol: 4, workload: 2, healing: 1, fault: 8 },
 } as const satisfies Record<string, Weights>
-const calmSteps = [4, 24] as const
+const quietSteps = [4, 24] as const
 const burstSteps = [1, 6] as const
 /** An action's weight is multiplied by one of these for a whole run, so that in some runs a part of the system is slow. */
 const speeds = [1, 1, 3, 9] as const
 
 /** The actions that are switched on in a run. Some faults and workload are off, in some runs many. */
-export function switchedOn<S>(actions: readonly Action<S>[], random: RandomSource): readonly NamedAction[] {
+export function drawActiveActions<S>(actions: readonly Action<S>[], random: RandomSource): readonly NamedAction[] {
   const offInTwelve = random.nextInt(0, 3) * 3
   const salt = drawSalt(random)
   return namedActions(actions).filter(
@@ -29,21 +29,21 @@ export const isFromOutside = ({ kind }: NamedAction): boolean => kind === "fault
 export function drawWeights(
   actions: readonly NamedAction[],
   random: RandomSource,
-): { readonly calm: readonly number[]; readonly burst: readonly number[] } {
+): { readonly quiet: readonly number[]; readonly burst: readonly number[] } {
   const salt = drawSalt(random)
   const weightsBy = (ofKind: Weights) =>
     actions.map((one) => ofKind[one.kind] * (speeds[numberBelow(speeds.length, salt, one)] as number))
-  return { calm: weightsBy(kinds.calm), burst: weightsBy(kinds.burst) }
+  return { quiet: weightsBy(kinds.quiet), burst: weightsBy(kinds.burst) }
 }
 
 /** Calm phases and bursts in turn, each of a random length. Call the result once a step: it returns whether that is in a burst. */
 export function drawPhases(random: RandomSource): () => boolean {
   let isBurst = false
-  let left = random.nextInt(...calmSteps)
+  let left = random.nextInt(...quietSteps)
   return () => {
     if (left === 0) {
       isBurst = !isBurst
-      left = isBurst ? random.nextInt(...burstSteps) : random.nextInt(...calmSteps)
+      left = isBurst ? random.nextInt(...burstSteps) : random.nextInt(...quietSteps)
     }
     left -= 1
     return isBurst

@@ -12,7 +12,7 @@ export interface PossibleSteps<T> {
 }
 
 /** Picks the next step of a run, or returns undefined where none is possible. */
-export type Picker = <T>(possible: PossibleSteps<T>) => T | undefined
+export type StepPicker = <T>(possible: PossibleSteps<T>) => T | undefined
 
 /** Receives each action that a run tried, and whether it was possible. */
 export type OnTried<S> = (action: Action<S>, isPossible: boolean) => void

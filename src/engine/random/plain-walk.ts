@@ -1,31 +1,31 @@
 import { sameData } from "../data.ts"
 import { derivedMax } from "../incremental/derived-values.ts"
 import { readerCount, TrackedSteps } from "../incremental/enabled-steps.ts"
-import { Readers } from "../incremental/readers.ts"
-import { newTrackedStepJudge, type TrackedStepJudge } from "../incremental/step-judge.ts"
+import { ReadTracker } from "../incremental/readers.ts"
+import { newTrackedStepChecker, type TrackedStepChecker } from "../incremental/step-judge.ts"
 import { TrackedState } from "../incremental/tracked-state.ts"
-import { whereBroken } from "../judge.ts"
+import { locateViolation } from "../judge.ts"
 import { newStepNumbers, type StepNumbers } from "../memo/step-numbers.ts"
 import type { Action, EnabledStep, Model } from "../model.ts"
 import type { Always, Property } from "../property.ts"
 import { initialState, take } from "../walk.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /**
  * A walk over plain states, which runs the model's own code. It is for models with states so rich that most of what a run
  * meets is new, and remembering does not pay. It only keeps the last answer of each guard and each invariant, which is good
  * until a component that it read changes. Steps, hashes and verdicts are the same as those of a `RowWalk`.
  */
-export class PlainWalk<S extends object> implements Walk<S> {
+export class PlainWalk<S extends object> implements ModelWalk<S> {
   isBroken = false
   readonly #model: Model<S>
   readonly #initial: S
-  readonly #readers: Readers
+  readonly #readers: ReadTracker
   readonly #tracked: TrackedState<S>
   readonly #numbers: StepNumbers<S>
   readonly #steps: TrackedSteps<S>
   readonly #invariants: readonly Always<S>[]
-  readonly #stepJudge: TrackedStepJudge<S>
+  readonly #stepChecker: TrackedStepChecker<S>
   /** By invariant: whether it was violated when it last ran. */
   readonly #wasBroken: boolean[] = []
   #state: S
@@ -41,9 +41,9 @@ export class PlainWalk<S extends object> implements Walk<S> {
     this.#invariants = properties.filter((property) => property.kind === "always")
     const ofSteps = properties.filter((property) => property.kind === "alwaysNext" || property.kind === "sometimes")
     const first = derivedMax + this.#invariants.length + ofSteps.length
-    this.#readers = new Readers(model.actions.reduce((count, action) => count + readerCount(action), first))
+    this.#readers = new ReadTracker(model.actions.reduce((count, action) => count + readerCount(action), first))
     this.#tracked = new TrackedState({ ...model, initial: this.#initial }, this.#readers)
-    this.#stepJudge = newTrackedStepJudge(ofSteps, this.#tracked, this.#readers, first - ofSteps.length)
+    this.#stepChecker = newTrackedStepChecker(ofSteps, this.#tracked, this.#readers, first - ofSteps.length)
     this.#steps = new TrackedSteps(model, this.#tracked.view, this.#readers, first)
   }
 
@@ -61,7 +61,7 @@ export class PlainWalk<S extends object> implements Walk<S> {
   }
 
   get reached(): readonly string[] {
-    return this.#stepJudge.met
+    return this.#stepChecker.met
   }
 
   begin(): void {
@@ -76,7 +76,7 @@ export class PlainWalk<S extends object> implements Walk<S> {
   #jumpTo(state: S): void {
     this.#state = state
     this.#tracked.moveTo(this.#state)
-    this.#stepJudge.begin()
+    this.#stepChecker.begin()
     this.isBroken = this.#isStateBroken()
   }
 
@@ -106,7 +106,7 @@ export class PlainWalk<S extends object> implements Walk<S> {
   take(step: number): void {
     this.#state = this.#after(step)
     this.#tracked.moveTo(this.#state)
-    const isStepBroken = this.#stepJudge.isBroken(this.stepOf(step))
+    const isStepBroken = this.#stepChecker.isBroken(this.stepOf(step))
     this.isBroken = this.#isStateBroken() || isStepBroken
   }
 
@@ -128,7 +128,8 @@ export class PlainWalk<S extends object> implements Walk<S> {
     const end = derivedMax + this.#invariants.length
     for (let reader = readers.startNext(derivedMax, end); reader !== -1; reader = readers.startNext(reader + 1, end)) {
       const property = this.#invariants[reader - derivedMax] as Always<S>
-      this.#wasBroken[reader - derivedMax] = whereBroken(property, () => property.broken(this.#tracked.view)) !== null
+      this.#wasBroken[reader - derivedMax] =
+        locateViolation(property, () => property.broken(this.#tracked.view)) !== null
     }
     return this.#wasBroken.includes(true)
   }

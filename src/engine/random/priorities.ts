@@ -1,20 +1,20 @@
 import type { Action } from "../model.ts"
 import type { NamedAction } from "./by-name.ts"
-import { drawPhases, drawWeights, isFromOutside, switchedOn } from "./phases.ts"
+import { drawActiveActions, drawPhases, drawWeights, isFromOutside } from "./phases.ts"
 import {
   type NoteTried,
   newNoteTried,
   type OnTried,
-  type Picker,
   type PossibleSteps,
   type RandomSource,
+  type StepPicker,
 } from "./picker.ts"
 
 const priorityMax = 2 ** 30
 /** Each run draws how often a step that runs loses its priority: once in 1, 2, 4, … or 2 to this power times. */
 const demotionPowerMax = 6
 /** Where faults and workload are drawn by weight, the weight of the step with the highest priority. */
-const firstInCalm = 30
+const firstInQuiet = 30
 const firstInBurst = 10
 
 /**
@@ -26,8 +26,8 @@ const firstInBurst = 10
  * testing (Burckhardt et al., 2010), or gets a new priority each time, as in partial order sampling (Yuan et al., 2018). Faults
  * and workload have priorities like everything else, or are drawn by weight and in bursts, as in `swarm`. Some are switched off.
  */
-export function priorities<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
-  const on = switchedOn(actions, random)
+export function priorities<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): StepPicker {
+  const on = drawActiveActions(actions, random)
   const isWeighted = random.nextInt(0, 1) === 1
   return byPriority(actions, on, random, onTried, { isWeighted, firstOf: firstStep })
 }
@@ -36,13 +36,17 @@ export function priorities<S>(actions: readonly Action<S>[], random: RandomSourc
  * The same with one priority for each action, whatever its choice. Faults and workload are drawn by weight. So a whole part
  * of the protocol may wait long, for example leaders that give up.
  */
-export function actionPriorities<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
-  const on = switchedOn(actions, random)
+export function actionPriorities<S>(
+  actions: readonly Action<S>[],
+  random: RandomSource,
+  onTried: OnTried<S>,
+): StepPicker {
+  const on = drawActiveActions(actions, random)
   return byPriority(actions, on, random, onTried, { isWeighted: true, firstOf: firstAction })
 }
 
 /** The step or the action with the highest priority among those that are possible. */
-interface First {
+interface TopPriority {
   /** The key of its priority. */
   readonly key: unknown
   /** Its action. */
@@ -57,7 +61,7 @@ type FirstOf = <T>(
   numbers: readonly number[],
   priorityOf: PriorityOf,
   noteTried: NoteTried,
-) => First | undefined
+) => TopPriority | undefined
 
 function byPriority<S>(
   actions: readonly Action<S>[],
@@ -65,7 +69,7 @@ function byPriority<S>(
   random: RandomSource,
   onTried: OnTried<S>,
   { isWeighted, firstOf }: { readonly isWeighted: boolean; readonly firstOf: FirstOf },
-): Picker {
+): StepPicker {
   const byWeight = isWeighted ? on.filter(isFromOutside) : []
   const others = on.filter((one) => !byWeight.includes(one)).map(({ number }) => number)
   const ranking = newRanking(random)
@@ -88,8 +92,8 @@ function firstStep<T>(
   numbers: readonly number[],
   priorityOf: PriorityOf,
   noteTried: NoteTried,
-): First | undefined {
-  let first: First | undefined
+): TopPriority | undefined {
+  let first: TopPriority | undefined
   let highest = Number.NEGATIVE_INFINITY
   for (const number of numbers) {
     const many = possible.many(number)
@@ -110,8 +114,8 @@ function firstAction<T>(
   numbers: readonly number[],
   priorityOf: PriorityOf,
   noteTried: NoteTried,
-): First | undefined {
-  let first: First | undefined
+): TopPriority | undefined {
+  let first: TopPriority | undefined
   let highest = Number.NEGATIVE_INFINITY
   for (const number of numbers) {
     const many = possible.many(number)
@@ -154,7 +158,7 @@ function newRanking(random: RandomSource): {
 
 /** Picks a possible action by weight, or none, so that the step with the highest priority runs instead. */
 function newWeightedPicker(actions: readonly NamedAction[], random: RandomSource, noteTried: NoteTried) {
-  const { calm, burst } = drawWeights(actions, random)
+  const { quiet, burst } = drawWeights(actions, random)
   const isInBurst = drawPhases(random)
   return <T>(possible: PossibleSteps<T>, canBeNone: boolean): number | undefined => {
     const isBurst = isInBurst()
@@ -162,11 +166,11 @@ function newWeightedPicker(actions: readonly NamedAction[], random: RandomSource
     const sums = actions.map(({ number }, index) => {
       const many = possible.many(number)
       noteTried(number, many)
-      if (many > 0) sum += (isBurst ? burst : calm)[index] as number
+      if (many > 0) sum += (isBurst ? burst : quiet)[index] as number
       return sum
     })
     if (sum === 0) return undefined
-    const none = isBurst ? firstInBurst : firstInCalm
+    const none = isBurst ? firstInBurst : firstInQuiet
     const point = random.nextInt(1, sum + (canBeNone ? none : 0))
     return point > sum ? undefined : actions[sums.findIndex((upTo) => point <= upTo)]?.number
   }

@@ -3,18 +3,18 @@ import type { Step } from "../model.ts"
 import type { NamedAction } from "./by-name.ts"
 import type { Chance } from "./chance.ts"
 import { drawKinds, type EventKind } from "./event-kinds.ts"
-import { Moves, type Start, type Steps } from "./moves.ts"
-import type { Walk } from "./walk.ts"
+import { type EventRunStart, StepChooser, type StepGenerator } from "./moves.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /**
  * A run in which the protocol seldom gets to finish. A few kinds of faults and requests come again and again, at any step, while
  * some actions lag behind. So two candidates stand at once, and leaders are replaced several times before one of them commits.
  */
-export const races = <S extends object>(walk: Walk<S>, start: Start<S>): Steps =>
-  new RaceRun(new Moves(walk, start), start).steps(start.focus.prefix)
+export const generateRaceRun = <S extends object>(walk: ModelWalk<S>, start: EventRunStart<S>): StepGenerator =>
+  new RaceRun(new StepChooser(walk, start), start).steps(start.focus.prefix)
 
 /** What one run does more or less often than others. Most values are probabilities. */
-const drawHabits = ({ pick }: Chance) => ({
+const drawTuning = ({ pick }: Chance) => ({
   events: pick([6, 12, 24]),
   /** An event comes right after another one, or before a step of the protocol. */
   burst: pick([0, 0.3, 0.6]),
@@ -39,33 +39,33 @@ const rareKindFactor = 3
 const conflictProbability = 0.3
 
 class RaceRun<S extends object> {
-  readonly #moves: Moves<S>
-  readonly #habits: ReturnType<typeof drawHabits>
+  readonly #moves: StepChooser<S>
+  readonly #tuning: ReturnType<typeof drawTuning>
   readonly #kinds: readonly EventKind[]
   readonly #protocol: readonly NamedAction[]
   readonly #order: RaceOrder<S>
 
-  constructor(moves: Moves<S>, { actions, focus }: Start<S>) {
-    const { cast, chance, walk } = moves
+  constructor(moves: StepChooser<S>, { actions, focus }: EventRunStart<S>) {
+    const { roles, chance, walk } = moves
     const isInPart = (number: number): boolean => focus.part?.includes(actions[number]?.name ?? "") ?? true
-    const own = cast.kinds.filter((kind) => kind.actions.some(isInPart))
+    const own = roles.kinds.filter((kind) => kind.actions.some(isInPart))
     // An event from outside gives the part something to do.
     const outside = chance.shuffled(
-      cast.kinds.filter((kind) => kind.isReady && !own.includes(kind)),
+      roles.kinds.filter((kind) => kind.isReady && !own.includes(kind)),
       ({ weight }) => weight ** 2,
     )
     this.#moves = moves
-    this.#habits = { ...drawHabits(chance), ...(focus.part && { load: 0 }) }
+    this.#tuning = { ...drawTuning(chance), ...(focus.part && { load: 0 }) }
     this.#kinds = [...drawKinds(own, chance, focus, "few"), ...outside.slice(0, chance.below(3))]
-    this.#protocol = cast.protocol.filter(({ number }) => isInPart(number))
+    this.#protocol = roles.protocol.filter(({ number }) => isInPart(number))
     this.#order = new RaceOrder(walk, chance)
   }
 
-  *steps(prefix: readonly Step[] = []): Steps {
+  *steps(prefix: readonly Step[] = []): StepGenerator {
     const moves = this.#moves
     const protocol = this.#protocol
     const { chance } = moves
-    const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#habits
+    const { events, burst, haste, slowActions, slowSteps, lag, load } = this.#tuning
     const quick = chance.some(protocol, 1 - slowActions)
     yield* moves.follow(prefix)
     if (prefix.length === 0 || chance.happens(0.5)) yield* this.#run(protocol, 0, haste)
@@ -79,7 +79,7 @@ class RaceRun<S extends object> {
   }
 
   /** Runs some actions until they rest, or until the next event is due. */
-  *#run(actions: readonly NamedAction[], slowSteps: number, haste: number): Steps {
+  *#run(actions: readonly NamedAction[], slowSteps: number, haste: number): StepGenerator {
     const { walk, chance } = this.#moves
     const seen = new Set([walk.low])
     for (
@@ -96,11 +96,11 @@ class RaceRun<S extends object> {
 
   #event(): number | undefined {
     const moves = this.#moves
-    const { chance, cast } = moves
+    const { chance, roles } = moves
     const kinds = this.#kinds.filter(({ actions }) => moves.isPossible(actions))
-    const { repair } = this.#habits
-    if (moves.isPossible(cast.repairs) && chance.happens(repair / (repair + kinds.length)))
-      return moves.stepOf(cast.repairs)
+    const { repair } = this.#tuning
+    if (moves.isPossible(roles.repairs) && chance.happens(repair / (repair + kinds.length)))
+      return moves.stepOf(roles.repairs)
     const [kind] = chance.shuffled(kinds, ({ weight, isReady }) => (isReady ? weight : rareKindFactor * weight))
     return (
       kind && moves.stepAgainst(kind.actions, chance.happens(conflictProbability) ? moves.pending(this.#protocol) : [])
@@ -116,14 +116,14 @@ const priorities = 1_000_000
  * rivals level with each other.
  */
 class RaceOrder<S> {
-  readonly #walk: Walk<S>
+  readonly #walk: ModelWalk<S>
   readonly #chance: Chance
   readonly #takesTurns: boolean
   readonly #priorities = new Map<number, number>()
   readonly #lastTurns = new Map<unknown, number>()
   #turn = 0
 
-  constructor(walk: Walk<S>, chance: Chance) {
+  constructor(walk: ModelWalk<S>, chance: Chance) {
     this.#walk = walk
     this.#chance = chance
     this.#takesTurns = chance.happens(0.5)

@@ -1,10 +1,10 @@
-import { brokenForGood } from "../exhaustive/confirm.ts"
+import { checkFairRun } from "../exhaustive/confirm.ts"
 import { heal, runFairly } from "../healing.ts"
-import { judgeEndings, judgeOf } from "../judge.ts"
+import { checkAfterHealing, newCheckerFor } from "../judge.ts"
 import type { EnabledStep, Model, Step } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
-import { violationOf } from "../violation.ts"
+import { createViolation } from "../violation.ts"
 import { findStep, initialState, isEnabled, take } from "../walk.ts"
 import { defaults } from "./run-setup.ts"
 
@@ -21,7 +21,7 @@ export function retrace<S extends object>(
   properties: readonly Property<S>[],
   { property, steps, healing = [], loop = [] }: Pick<Violation, "property" | "steps" | "healing" | "loop">,
 ): Violation | undefined {
-  const judge = judgeOf(properties, property)
+  const checker = newCheckerFor(properties, property)
   const protocol = model.actions.filter(({ kind }) => kind === "protocol")
   let wasRefused = false
 
@@ -43,7 +43,7 @@ export function retrace<S extends object>(
   function follow(mayDetour: boolean): Violation | undefined {
     const taken: Step[] = []
     let state = initialState(model)
-    let broken = judge.ofState(state)
+    let broken = checker.ofState(state)
     for (const step of steps) {
       if (broken !== null) break
       for (const one of wayTo(state, step, mayDetour)) {
@@ -51,17 +51,21 @@ export function retrace<S extends object>(
         const before = state
         state = take(before, one)
         taken.push(one)
-        broken = judge.ofStep(before, state, one)
+        broken = checker.ofStep(before, state, one)
       }
     }
-    if (broken !== null) return violationOf(broken, taken, { shortest: null })
-    const ended = judgeEndings(judge, (ending) => heal(model, state, defaults.healingStepsMax, ending))
-    if (ended !== null) return violationOf(ended.broken, taken, { shortest: null, healed: ended.healed })
+    if (broken !== null) return createViolation(broken, taken, { shortest: null })
+    const ended = checkAfterHealing(checker, (ending) => heal(model, state, defaults.healingStepsMax, ending))
+    if (ended !== null) return createViolation(ended.broken, taken, { shortest: null, healed: ended.healed })
     // An exhaustive search heals in every fair order, and the fixed one may be harmless.
     const settled = properties.find(({ name }) => name === property)
-    const where = settled?.kind === "afterHealing" ? brokenForGood(model, settled, state, { healing, loop }) : null
+    const where = settled?.kind === "afterHealing" ? checkFairRun(model, settled, state, { healing, loop }) : null
     if (where === null) return undefined
-    return { ...violationOf({ property, where }, taken, { shortest: null }), healing, ...(loop.length > 0 && { loop }) }
+    return {
+      ...createViolation({ property, where }, taken, { shortest: null }),
+      healing,
+      ...(loop.length > 0 && { loop }),
+    }
   }
 
   return follow(false) ?? (wasRefused ? follow(true) : undefined)

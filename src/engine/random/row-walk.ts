@@ -3,13 +3,13 @@ import { afterAt, beforeAt, stepAt } from "../memo/judges.ts"
 import { hasCapacity, withCapacity } from "../memo/row-capacity.ts"
 import type { RowModel } from "../memo/row-model.ts"
 import type { Action, EnabledStep } from "../model.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /**
  * A walk over rows: the results of guards, effects and properties are looked up where they are known. It keeps one row, which
  * it changes in place, so a step costs little more than its look-ups.
  */
-export class RowWalk<S extends object> implements Walk<S> {
+export class RowWalk<S extends object> implements ModelWalk<S> {
   low = 0
   high = 0
   isBroken = false
@@ -36,7 +36,7 @@ export class RowWalk<S extends object> implements Walk<S> {
     this.#both.fill(0)
     this.low = 0
     this.high = 0
-    this.#judgeState()
+    this.#checkState()
     this.#now += 1
   }
 
@@ -82,7 +82,7 @@ export class RowWalk<S extends object> implements Walk<S> {
     this.isBroken = false
     this.reached.length = 0
     this.#write(step)
-    this.#judgeState()
+    this.#checkState()
   }
 
   mark(): () => void {
@@ -120,23 +120,23 @@ export class RowWalk<S extends object> implements Walk<S> {
     }
     if (isJudged) {
       both[stepAt] = step
-      this.#judgeStep()
+      this.#checkStep()
       for (let at = begin; at < end; at += 2)
         both[(written.all[at] as number) * beforeAt.times + beforeAt.plus] = written.all[at + 1] as number
     }
     this.#now += 1
   }
 
-  #judgeState(): void {
-    const { stateJudge, invariants } = this.#rowModel
-    if (invariants.length > 0 && stateJudge.lookUp(this.#row) > 0) this.isBroken = true
+  #checkState(): void {
+    const { stateChecker, invariants } = this.#rowModel
+    if (invariants.length > 0 && stateChecker.lookUp(this.#row) > 0) this.isBroken = true
   }
 
-  #judgeStep(): void {
-    const { stepJudge, stepProperties } = this.#rowModel
-    const count = stepJudge.memo.lookUp(this.#both)
+  #checkStep(): void {
+    const { stepChecker, stepProperties } = this.#rowModel
+    const count = stepChecker.memo.lookUp(this.#both)
     for (let i = 0; i < count; i += 1) {
-      const property = stepProperties[(stepJudge.memo.answers[i] as number) - 1] as (typeof stepProperties)[number]
+      const property = stepProperties[(stepChecker.memo.answers[i] as number) - 1] as (typeof stepProperties)[number]
       if (property.kind === "sometimes") this.reached.push(property.name)
       else this.isBroken = true
     }

@@ -1,15 +1,15 @@
 import * as fc from "fast-check"
 import type { EnabledStep } from "../model.ts"
-import { enabledAmong } from "../walk.ts"
-import { confirmRun, type Judged } from "./confirm-run.ts"
-import { type DrawnRun, drawRun, type Run, type RunObserver } from "./draw-run.ts"
-import { judgeRun } from "./judge-run.ts"
+import { takeEnabledSteps } from "../walk.ts"
+import { type CheckedModel, confirmRun } from "./confirm-run.ts"
+import { type GeneratedRun, generateRun, type Run, type RunObserver } from "./draw-run.ts"
+import { checkRun } from "./judge-run.ts"
 import type { RunSetup } from "./run-setup.ts"
-import { isShortest, type Shrunk, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
+import { isShortest, type ShrunkTrace, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { newTraceTester, type TraceTester } from "./trace-tester.ts"
 
 /** How far a violation has been shrunk. Each stage is one value that fast-check shrinks to, and so one number of its path. */
-type Stage = "drawn" | "quick" | "thorough"
+type ShrinkStage = "drawn" | "quick" | "thorough"
 
 /** How far violations are shrunk. */
 interface Shrinking {
@@ -22,7 +22,7 @@ interface Shrinking {
 /** What fast-check keeps with each run, and gives back when it shrinks the run. */
 interface Context<S> {
   readonly steps: readonly EnabledStep<S>[]
-  readonly stage: Stage
+  readonly stage: ShrinkStage
   readonly shrunkFrom: number
 }
 
@@ -41,7 +41,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
   }
 
   override generate(random: fc.Random): fc.Value<Run> {
-    const drawn = drawRun(this.#setup, random, this.#observer)
+    const drawn = generateRun(this.#setup, random, this.#observer)
     return runValue(drawn, "drawn", drawn.steps.length)
   }
 
@@ -54,7 +54,7 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
     if (run.violation === undefined)
       return this.#observer.shouldStop() ? fc.Stream.nil() : new fc.Stream(this.#smaller(steps))
     if (stage === "thorough" || stage === this.#setup.shrinkTo || steps.length === 0) return fc.Stream.nil()
-    const shrink = stage === "drawn" ? quickly : thoroughly
+    const shrink = stage === "drawn" ? runQuickShrink : runThoroughShrink
     const { property } = run.violation
     return new fc.Stream(
       this.#lazily(() => {
@@ -78,41 +78,49 @@ export class RunArbitrary<S extends object> extends fc.Arbitrary<Run> {
   *#smaller(steps: readonly EnabledStep<S>[]): IterableIterator<fc.Value<Run>> {
     for (let size = steps.length; size > 0; size = Math.floor(size / 2)) {
       for (let from = 0; from < steps.length; from += size) {
-        const left = enabledAmong(this.#setup.model, [...steps.slice(0, from), ...steps.slice(from + size)])
+        const left = takeEnabledSteps(this.#setup.model, [...steps.slice(0, from), ...steps.slice(from + size)])
         yield runValue(this.#judged(left), "drawn", steps.length)
       }
     }
   }
 
   /** Fewer steps can violate a property that the whole run kept. */
-  #judged(steps: readonly EnabledStep<S>[]): DrawnRun<S> {
+  #judged(steps: readonly EnabledStep<S>[]): GeneratedRun<S> {
     if (this.#setup.properties.length === 0) return { steps }
-    const { violation } = judgeRun(
+    const { violation } = checkRun(
       this.#setup,
       steps.map(({ action, choice }) => ({ action, choice })),
     )
-    return violation === undefined ? { steps } : { steps: enabledAmong(this.#setup.model, violation.steps), violation }
+    return violation === undefined
+      ? { steps }
+      : { steps: takeEnabledSteps(this.#setup.model, violation.steps), violation }
   }
 
   #contextOf({ steps }: Run): Context<S> {
-    return { steps: enabledAmong(this.#setup.model, steps), stage: "drawn", shrunkFrom: steps.length }
+    return { steps: takeEnabledSteps(this.#setup.model, steps), stage: "drawn", shrunkFrom: steps.length }
   }
 }
 
-function quickly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[]): Shrunk<S> | null {
+function runQuickShrink<S extends object>(
+  tester: TraceTester<S>,
+  steps: readonly EnabledStep<S>[],
+): ShrunkTrace<S> | null {
   const trace = shrinkQuickly(tester, steps)
   return trace && { trace, searchedTo: 0 }
 }
 
-function thoroughly<S extends object>(tester: TraceTester<S>, steps: readonly EnabledStep<S>[]): Shrunk<S> | null {
+function runThoroughShrink<S extends object>(
+  tester: TraceTester<S>,
+  steps: readonly EnabledStep<S>[],
+): ShrunkTrace<S> | null {
   const known = tester.test(steps)
   return known && shrinkThoroughly(tester, known)
 }
 
 function shrunkValue<S extends object>(
-  judged: Judged<S>,
-  { trace, searchedTo }: Shrunk<S>,
-  stage: Stage,
+  judged: CheckedModel<S>,
+  { trace, searchedTo }: ShrunkTrace<S>,
+  stage: ShrinkStage,
   shrunkFrom: number,
 ): fc.Value<Run> {
   const { steps, found } = trace
@@ -127,7 +135,7 @@ function shrunkValue<S extends object>(
   return runValue({ steps, violation: confirmRun(judged, steps, known, broken.property) }, stage, shrunkFrom)
 }
 
-function runValue<S>({ steps, violation }: DrawnRun<S>, stage: Stage, shrunkFrom: number): fc.Value<Run> {
+function runValue<S>({ steps, violation }: GeneratedRun<S>, stage: ShrinkStage, shrunkFrom: number): fc.Value<Run> {
   const plain = steps.map(({ action, choice }) => ({ action, choice }))
   const context: Context<S> = { steps, stage, shrunkFrom }
   return new fc.Value(violation === undefined ? { steps: plain } : { steps: plain, violation }, context)

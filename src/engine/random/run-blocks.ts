@@ -2,7 +2,7 @@ import { isOutOfMemory } from "../../support/errors.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { RunRange, RunTally } from "../report.ts"
-import { drawRun } from "./draw-run.ts"
+import { generateRun } from "./draw-run.ts"
 import { RunBoard } from "./run-board.ts"
 import { newRunCounter } from "./run-counter.ts"
 import { newRunSeeds } from "./run-seeds.ts"
@@ -48,7 +48,7 @@ export function newBlockMaker<S extends object>(
     const counter = newRunCounter(setup.model, setup.properties, watch)
     try {
       for (let number = from; number < to; number += 1) {
-        const { violation } = drawRun(setup, seeds(number), counter)
+        const { violation } = generateRun(setup, seeds(number), counter)
         if (counter.isStopped()) return undefined
         if (violation !== undefined) return counter.tally({ from, to: number + 1 }, violation.property)
       }

@@ -1,13 +1,13 @@
-import { actionCoverage } from "../budgets.ts"
+import { reportActionCoverage } from "../budgets.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Coverage, Progress, RunRange, RunTally, Watch } from "../report.ts"
 import { newDistinctStates } from "./distinct-states.ts"
 import type { RunObserver } from "./draw-run.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 /** Totals over all runs so far. */
-export interface Counts {
+export interface RunCounts {
   readonly runs: number
   readonly steps: number
   /** States on the longest run. */
@@ -22,7 +22,7 @@ export interface Counts {
 }
 
 export interface RunCounter<S extends object> extends RunObserver<S> {
-  counts(): Counts
+  counts(): RunCounts
   progress(): Progress
   /** The counts so far as the tally of a range. `broken` names the property that the last run violated. */
   tally(range: RunRange, broken?: string): RunTally
@@ -58,7 +58,7 @@ export function newRunCounter<S extends object>(
   let healedSteps = 0
   let isStopped = false
 
-  function onRun(walk: Walk<S>): void {
+  function onRun(walk: ModelWalk<S>): void {
     runs += 1
     stepsOfRun = 0
     depth = Math.max(depth, 1)
@@ -66,7 +66,7 @@ export function newRunCounter<S extends object>(
     states.add(walk.low, walk.high)
   }
 
-  function onStep({ action }: EnabledStep<S>, walk: Walk<S>): void {
+  function onStep({ action }: EnabledStep<S>, walk: ModelWalk<S>): void {
     steps += 1
     stepsOfRun += 1
     if (stepsOfRun >= depth) depth = stepsOfRun + 1
@@ -136,9 +136,9 @@ export function newRunCounter<S extends object>(
     return { runs, steps, distinct: states.count(), generated: runs + steps, depth, frontier: 0 }
   }
 
-  function counts(): Counts {
+  function counts(): RunCounts {
     const coverage: Coverage = {
-      ...actionCoverage(
+      ...reportActionCoverage(
         model,
         (name) => taken.get(name)?.times ?? 0,
         (name) => tried.has(name) && !possible.has(name),

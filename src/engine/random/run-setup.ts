@@ -1,16 +1,16 @@
-import { affordable } from "../budgets.ts"
+import { withoutUnbudgetedActions } from "../budgets.ts"
 import { checkProperties } from "../check-model.ts"
 import { checkOptions } from "../check-options.ts"
 import { heal } from "../healing.ts"
-import { newJudge } from "../judge.ts"
+import { newPropertyChecker } from "../judge.ts"
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import { hasEvents, type Strategy } from "../strategies.ts"
 import { initialState } from "../walk.ts"
-import { sortedByName } from "./by-name.ts"
+import { sortByName } from "./by-name.ts"
 import { type WalkChooser, walkChooserOf } from "./choose-walk.ts"
-import type { RunContext } from "./draw-run.ts"
-import { newSuccessors, type Successors } from "./successors.ts"
+import type { RandomRunContext } from "./draw-run.ts"
+import { newSuccessors, type SuccessorCache } from "./successors.ts"
 
 /** Options that concern a single run, and not how many there are. */
 export interface RunOptions {
@@ -34,13 +34,13 @@ export interface RunOptions {
 }
 
 /** What generating and shrinking runs needs. */
-export interface RunSetup<S extends object> extends RunContext<S> {
+export interface RunSetup<S extends object> extends RandomRunContext<S> {
   /** The model with its actions in the order of their names, so that their order does not decide between equal traces. */
   readonly sortedModel: Model<S>
   readonly shrinkStatesMax: number
   readonly certifyStatesMax: number
   /** Shared by all traces that are shrunk, so that each successor is computed once. */
-  readonly successors: Successors<S>
+  readonly successors: SuccessorCache<S>
 }
 
 export const defaults = {
@@ -64,21 +64,21 @@ export function newRunSetup<S extends object>(
   checkOptions(options)
   checkProperties(properties)
   const resolved = { ...defaults, ...options }
-  const judge = newJudge(properties)
-  const walks = walksOf(affordable(model), properties)
-  const sortedModel = { ...model, actions: sortedByName(model.actions) }
-  const isCheap = judge.endings.length === 0 || hasEvents(resolved.strategy)
+  const checker = newPropertyChecker(properties)
+  const walks = walksOf(withoutUnbudgetedActions(model), properties)
+  const sortedModel = { ...model, actions: sortByName(model.actions) }
+  const isCheap = checker.endings.length === 0 || hasEvents(resolved.strategy)
   const healEvery = options.healEvery ?? (isCheap ? 1 : usualHealEvery(sortedModel, resolved))
   return {
     ...resolved,
     model,
     properties,
-    judge,
+    checker,
     walks,
     sortedModel,
     lastRun: { steps: 0 },
     healEvery,
-    successors: newSuccessors(sortedModel, judge),
+    successors: newSuccessors(sortedModel, checker),
   }
 }
 

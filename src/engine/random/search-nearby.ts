@@ -1,11 +1,11 @@
 import type { EnabledStep, Model } from "../model.ts"
-import { enabledOf, initialState } from "../walk.ts"
+import { initialState, listEnabledSteps } from "../walk.ts"
 import { countSteps, hasAllSteps, type StepCounts } from "./allowed-steps.ts"
 import { dropSteps } from "./delta-debugging.ts"
 import type { PossibleSteps, RandomSource } from "./picker.ts"
 import { simplerOf } from "./simplify.ts"
 import { newPicker } from "./strategy.ts"
-import type { Trace, TraceTester } from "./trace-tester.ts"
+import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /** A walk may be this much longer than the best trace, since it is shrunk afterwards. */
 const walkLongerBy = 8
@@ -20,10 +20,10 @@ const traceLongerBy = 3
  */
 export function searchNearby<S extends object>(
   tester: TraceTester<S>,
-  trace: Trace<S>,
+  trace: FailingTrace<S>,
   statesMax: number,
-  improve: (trace: Trace<S>) => Trace<S>,
-): Trace<S> {
+  improve: (trace: FailingTrace<S>) => FailingTrace<S>,
+): FailingTrace<S> {
   const random = newRandom(trace.steps.length)
   const model = withoutOtherWorkload(tester.model, trace)
   const end = tester.statesMade() + statesMax
@@ -45,22 +45,22 @@ export function searchNearby<S extends object>(
 
 /** A trace from which walks start, and how many did. */
 interface KnownTrace<S> {
-  readonly trace: Trace<S>
+  readonly trace: FailingTrace<S>
   readonly steps: StepCounts<S>
   walks: number
 }
 
-function newKnownTrace<S>(trace: Trace<S>): KnownTrace<S> {
+function newKnownTrace<S>(trace: FailingTrace<S>): KnownTrace<S> {
   return { trace, steps: countSteps(trace.steps), walks: 0 }
 }
 
 /** Whether a trace has all the steps of a known one. Then it would most likely shrink to that one. */
-function isKnown<S>(known: readonly KnownTrace<S>[], trace: Trace<S>): boolean {
+function isKnown<S>(known: readonly KnownTrace<S>[], trace: FailingTrace<S>): boolean {
   const steps = countSteps(trace.steps)
   return known.some((other) => hasAllSteps(steps, other.steps))
 }
 
-function withoutOtherWorkload<S extends object>(model: Model<S>, { steps }: Trace<S>): Model<S> {
+function withoutOtherWorkload<S extends object>(model: Model<S>, { steps }: FailingTrace<S>): Model<S> {
   const names = new Set(steps.map(({ action }) => action))
   return { ...model, actions: model.actions.filter(({ kind, name }) => kind !== "workload" || names.has(name)) }
 }
@@ -68,10 +68,10 @@ function withoutOtherWorkload<S extends object>(model: Model<S>, { steps }: Trac
 function walkNear<S extends object>(
   tester: TraceTester<S>,
   model: Model<S>,
-  known: Trace<S>,
+  known: FailingTrace<S>,
   length: number,
   random: RandomSource,
-): Trace<S> | null {
+): FailingTrace<S> | null {
   const pick = newPicker(model.actions, "swarm", random, () => {})
   const kept = random.nextInt(0, Math.max(0, known.steps.length - 1))
   const states = [initialState(model), ...known.states.slice(1, kept + 1)]
@@ -83,10 +83,10 @@ function walkNear<S extends object>(
     const after = tester.next(state, step)
     steps.push(step)
     states.push(after)
-    const finding = tester.judgeStep(state, step)
+    const finding = tester.checkStep(state, step)
     if (finding !== null) return finding.kind === "target" ? { steps, states, found: finding } : null
   }
-  const finding = tester.judgeHealed(states[steps.length] as S)
+  const finding = tester.checkHealed(states[steps.length] as S)
   return finding?.kind === "target" ? { steps, states, found: finding } : null
 }
 
@@ -94,7 +94,7 @@ function walkNear<S extends object>(
 function possibleStepsIn<S extends object>({ actions }: Model<S>, state: S): PossibleSteps<EnabledStep<S>> {
   const known: (readonly EnabledStep<S>[] | undefined)[] = []
   const of = (action: number): readonly EnabledStep<S>[] => {
-    const steps = known[action] ?? enabledOf(actions.slice(action, action + 1), state)
+    const steps = known[action] ?? listEnabledSteps(actions.slice(action, action + 1), state)
     known[action] = steps
     return steps
   }

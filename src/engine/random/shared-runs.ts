@@ -35,7 +35,7 @@ const blocksAhead = 8
  * later block, and if there is none, the missing runs. So a thread that is slow, hangs or dies costs only time.
  */
 export function shareRuns<S extends object>(
-  crew: RunCrew,
+  pool: RunCrew,
   setup: RunSetup<S>,
   counter: RunCounter<S>,
   { seed, statesSeenMax }: Pick<RunJob, "seed" | "statesSeenMax">,
@@ -58,7 +58,7 @@ export function shareRuns<S extends object>(
 
   /** The tally that has a run, if it has arrived. Drops the tallies before it. */
   function tallyWith(number: number): RunTally | undefined {
-    for (let tally = crew.receive(); tally !== undefined; tally = crew.receive()) ready.set(tally.from, tally)
+    for (let tally = pool.receive(); tally !== undefined; tally = pool.receive()) ready.set(tally.from, tally)
     for (const tally of ready.values()) {
       if (tally.to <= number) ready.delete(tally.from)
       else if (tally.from <= number) return tally
@@ -68,9 +68,9 @@ export function shareRuns<S extends object>(
 
   function source(range: RunRange, made: number): RunTally | undefined {
     if (threads <= 1) {
-      threads = crew.threads({ made, left: range.to - range.from })
+      threads = pool.threads({ made, left: range.to - range.from })
       if (threads <= 1) return undefined
-      crew.start(job)
+      pool.start(job)
     }
     if (offer(range)) return undefined
     for (;;) {

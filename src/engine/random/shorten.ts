@@ -1,13 +1,13 @@
 import type { Model } from "../model.ts"
 import type { Property } from "../property.ts"
 import type { Violation } from "../report.ts"
-import { enabledAmong } from "../walk.ts"
+import { takeEnabledSteps } from "../walk.ts"
 import { plainWalks } from "./choose-walk.ts"
 import { confirmRun } from "./confirm-run.ts"
 import { cutWhereUnhealed, dropSteps } from "./delta-debugging.ts"
 import { retrace } from "./retrace.ts"
 import { newRunSetup } from "./run-setup.ts"
-import { briefHealing } from "./sample.ts"
+import { estimateHealingSteps } from "./sample.ts"
 import { isShortest, shrinkQuickly, shrinkThoroughly } from "./shrink.ts"
 import { shrinkEvents } from "./shrink-events.ts"
 import { newTraceTester } from "./trace-tester.ts"
@@ -34,14 +34,18 @@ export function shorten<S extends object>(
 ): Violation {
   const target = violation.property
   const judged = properties.filter(({ name }) => name === target)
-  const options = { strategy: "events", healingStepsMax: briefHealing(model), certifyStatesMax: 2 * statesMax } as const
+  const options = {
+    strategy: "events",
+    healingStepsMax: estimateHealingSteps(model),
+    certifyStatesMax: 2 * statesMax,
+  } as const
   const setup = newRunSetup(model, judged, options, plainWalks)
   const newTester = () => newTraceTester({ ...setup, target, statesMax, shouldStop })
   const tester = newTester()
   const whole =
     how === "events"
       ? shrinkEvents(newTester(), violation.steps, seed)
-      : tester.test(enabledAmong(setup.sortedModel, violation.steps))
+      : tester.test(takeEnabledSteps(setup.sortedModel, violation.steps))
   if (whole === null) return violation
   const { trace, searchedTo } =
     how !== "thorough"

@@ -1,12 +1,12 @@
 import * as fc from "fast-check"
 import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
-import { dataText, sameData } from "../data.ts"
+import { sameData, toCanonicalJson } from "../data.ts"
 import { runSchedule } from "../fair-schedule.ts"
 import { isPlainRecord } from "../intern.ts"
 import type { Action, EnabledStep, Step } from "../model.ts"
-import { enabledOf, initialState } from "../walk.ts"
-import { chanceOf } from "./chance.ts"
-import type { Finding, Trace, TraceTester } from "./trace-tester.ts"
+import { initialState, listEnabledSteps } from "../walk.ts"
+import { newChance } from "./chance.ts"
+import type { FailingTrace, ShrinkFinding, TraceTester } from "./trace-tester.ts"
 
 /** The outline of a run. Its steps run where they are possible. After each, the free protocol actions run until they settle. */
 interface Script {
@@ -30,22 +30,22 @@ export function shrinkEvents<S extends object>(
   tester: TraceTester<S>,
   steps: readonly Step[],
   seed: number,
-): Trace<S> | null {
+): FailingTrace<S> | null {
   const { actions } = tester.model
-  const chance = chanceOf(new fc.Random(xorshift128plus(seed)))
+  const chance = newChance(new fc.Random(xorshift128plus(seed)))
   const protocol = actions.filter(({ kind }) => kind === "protocol").map(({ name }) => name)
   // Copies, because steps are told apart by identity.
   const known = steps.filter(({ action }) => actions.some(({ name }) => name === action)).map((step) => ({ ...step }))
   const events = known.filter(({ action }) => !protocol.includes(action))
   let script: Script = { steps: known, free: [] }
-  let trace = play(tester, script)
+  let trace = runScript(tester, script)
 
   function attempt(omitted: readonly Step[], freed: readonly string[]): void {
     const changed = { steps: script.steps.filter((step) => !omitted.includes(step)), free: [...script.free, ...freed] }
-    const played = play(tester, changed)
-    if (played === null) return
+    const result = runScript(tester, changed)
+    if (result === null) return
     script = changed
-    trace = played
+    trace = result
   }
 
   // An attempt can end without a step, so the tester's limit alone does not bound this loop.
@@ -65,18 +65,18 @@ export function shrinkEvents<S extends object>(
 }
 
 /** Runs a script, and lets the whole protocol settle at the end. Null unless that violates the target. */
-function play<S extends object>(tester: TraceTester<S>, script: Script): Trace<S> | null {
+function runScript<S extends object>(tester: TraceTester<S>, script: Script): FailingTrace<S> | null {
   const { actions } = tester.model
   const free = actions.filter(({ name }) => script.free.includes(name))
   let state = initialState(tester.model)
-  let found = null as Finding<S>
+  let found = null as ShrinkFinding<S>
   const states = [state]
   const steps: EnabledStep<S>[] = []
 
   function take(step: EnabledStep<S>): boolean {
     const after = tester.next(state, step)
     if (sameData(after, state)) return false
-    found = tester.judgeStep(state, step)
+    found = tester.checkStep(state, step)
     state = after
     states.push(after)
     steps.push(step)
@@ -84,22 +84,29 @@ function play<S extends object>(tester: TraceTester<S>, script: Script): Trace<S
   }
 
   function settle(among: readonly Action<S>[]): void {
-    const keyOf = ({ action, choice }: Step): string => `${action} ${dataText(choice)}`
-    runSchedule({ possible: () => enabledOf(among, state), keyOf, take, isDone: () => found !== null }, settlingMax)
+    const keyOf = ({ action, choice }: Step): string => `${action} ${toCanonicalJson(choice)}`
+    runSchedule(
+      { possible: () => listEnabledSteps(among, state), keyOf, take, isDone: () => found !== null },
+      settlingMax,
+    )
   }
 
   for (const wanted of script.steps) {
-    const step = found === null ? nearestStep(actions, state, wanted) : undefined
+    const step = found === null ? findNearestStep(actions, state, wanted) : undefined
     if (step !== undefined && take(step)) settle(free)
   }
-  found ??= tester.judgeHealed(state)
+  found ??= tester.checkHealed(state)
   settle(actions.filter(({ kind }) => kind === "protocol"))
   return found?.kind === "target" ? { steps, states, found } : null
 }
 
 /** The same step, or one that differs in one of several fields: without an earlier fault, another broker may be the controller. */
-function nearestStep<S>(actions: readonly Action<S>[], state: S, { action, choice }: Step): EnabledStep<S> | undefined {
-  const possible = enabledOf(
+function findNearestStep<S>(
+  actions: readonly Action<S>[],
+  state: S,
+  { action, choice }: Step,
+): EnabledStep<S> | undefined {
+  const possible = listEnabledSteps(
     actions.filter(({ name }) => name === action),
     state,
   )

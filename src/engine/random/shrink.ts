@@ -4,11 +4,11 @@ import { cutWhereUnhealed, dropPairs, dropSteps, shorterOf } from "./delta-debug
 import { searchFrom } from "./local-search.ts"
 import { searchNearby } from "./search-nearby.ts"
 import { simplerOf, simplifyChoices } from "./simplify.ts"
-import type { Trace, TraceTester } from "./trace-tester.ts"
+import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /** A trace after shrinking. */
-export interface Shrunk<S> {
-  readonly trace: Trace<S>
+export interface ShrunkTrace<S> {
+  readonly trace: FailingTrace<S>
   /** No trace of up to so many steps violates the property. */
   readonly searchedTo: number
 }
@@ -26,7 +26,7 @@ const statesMax = {
 export function shrinkQuickly<S extends object>(
   tester: TraceTester<S>,
   steps: readonly EnabledStep<S>[],
-): Trace<S> | null {
+): FailingTrace<S> | null {
   const whole = tester.test(steps)
   if (whole === null) return null
   const dropped = reorder(tester, dropSteps(tester, cutWhereUnhealed(tester, whole)))
@@ -37,20 +37,20 @@ export function shrinkQuickly<S extends object>(
  * The thorough part, for a trace that is already short. It searches all shorter traces within a limit, which finds a shortest
  * one or proves that there is none. Beyond the limit it looks for other counterexamples nearby. Then it simplifies the steps.
  */
-export function shrinkThoroughly<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Shrunk<S> {
+export function shrinkThoroughly<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): ShrunkTrace<S> {
   const { trace: best, searchedTo } = searchShorter(tester, trace)
   if (isShortest(best, searchedTo)) return { trace: simplifyChoices(tester, best), searchedTo }
-  const improve = (other: Trace<S>) => takeShortCuts(tester, reorder(tester, other), statesMax.shortCutNearby)
+  const improve = (other: FailingTrace<S>) => takeShortCuts(tester, reorder(tester, other), statesMax.shortCutNearby)
   const nearby = searchNearby(tester, dropPairs(tester, best), statesMax.nearby, improve)
   return { trace: simplifyChoices(tester, takeShortCuts(tester, nearby, statesMax.shortCut)), searchedTo }
 }
 
 /** Whether all shorter traces were searched. */
-export const isShortest = <S extends object>({ steps }: Trace<S>, searchedTo: number): boolean =>
+export const isShortest = <S extends object>({ steps }: FailingTrace<S>, searchedTo: number): boolean =>
   searchedTo >= steps.length - 1
 
 /** The shortest trace made of the steps of this one. Of several, the one with the fewest faults. */
-function reorder<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Trace<S> {
+function reorder<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   const allowedSteps = onlyStepsOf(tester.model, trace.steps)
   const limits = { allowedSteps, stepsMax: trace.steps.length, statesMax: statesMax.reorder }
   const { path } = searchFrom(tester, trace.states[0] as S, limits)
@@ -58,7 +58,7 @@ function reorder<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Tra
 }
 
 /** Searches all shorter traces: exhaustively where it can, and for `afterHealing` by a local search from the initial state. */
-function searchShorter<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Shrunk<S> {
+function searchShorter<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): ShrunkTrace<S> {
   const searched = tester.searchShorter(trace)
   if (searched !== null) {
     const { shorter, searchedTo } = searched
@@ -72,7 +72,11 @@ function searchShorter<S extends object>(tester: TraceTester<S>, trace: Trace<S>
 }
 
 /** From each state of the trace, the last first, looks for a nearer violation or a shorter path to a later state. */
-function takeShortCuts<S extends object>(tester: TraceTester<S>, trace: Trace<S>, most: number): Trace<S> {
+function takeShortCuts<S extends object>(
+  tester: TraceTester<S>,
+  trace: FailingTrace<S>,
+  most: number,
+): FailingTrace<S> {
   let best = trace
   for (let at = best.steps.length - 2; at >= 0 && !tester.isOver(); ) {
     const shorter = shortCutAt(tester, best, at, most)
@@ -82,7 +86,12 @@ function takeShortCuts<S extends object>(tester: TraceTester<S>, trace: Trace<S>
   return best
 }
 
-function shortCutAt<S extends object>(tester: TraceTester<S>, trace: Trace<S>, at: number, most: number): Trace<S> {
+function shortCutAt<S extends object>(
+  tester: TraceTester<S>,
+  trace: FailingTrace<S>,
+  at: number,
+  most: number,
+): FailingTrace<S> {
   const { steps, states } = trace
   const later = new Map(states.slice(at + 2).map((state, i) => [tester.keyOf(state), i + 2]))
   const { path } = searchFrom(tester, states[at] as S, {

@@ -1,35 +1,35 @@
-import { dataText, sameData } from "../data.ts"
+import { sameData, toCanonicalJson } from "../data.ts"
 import { isPlainRecord } from "../intern.ts"
 import type { EnabledStep } from "../model.ts"
-import { stepsOf } from "../walk.ts"
-import type { Trace, TraceTester } from "./trace-tester.ts"
+import { listSteps } from "../walk.ts"
+import type { FailingTrace, TraceTester } from "./trace-tester.ts"
 
 /**
  * Makes a trace easier to read at the same length. First it renames throughout, so that broker 3 becomes broker 1 everywhere.
  * Then it gives single steps earlier choices of their action. Last it swaps the choices of two steps of the same action, so
  * that the earlier choice comes first.
  */
-export function simplifyChoices<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Trace<S> {
+export function simplifyChoices<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   return sortChoices(tester, useEarlierChoices(tester, rename(tester, trace)))
 }
 
-function rename<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Trace<S> {
+function rename<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   let best = trace
-  const names = namesIn(tester, trace)
+  const names = collectNames(tester, trace)
   for (const [index, later] of names.entries()) {
     for (const earlier of names.slice(0, index)) {
       if (tester.isOver()) return best
-      best = simplerOf(best, tester.test(best.steps.map((step) => swapped(step, earlier, later))))
+      best = simplerOf(best, tester.test(best.steps.map((step) => swapNames(step, earlier, later))))
     }
   }
   return best
 }
 
-function useEarlierChoices<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Trace<S> {
+function useEarlierChoices<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   let best = trace
   for (let index = 0; index < best.steps.length; index += 1) {
     const { definition, choice } = best.steps[index] as EnabledStep<S>
-    for (const earlier of stepsOf(definition, best.states[index] as S)) {
+    for (const earlier of listSteps(definition, best.states[index] as S)) {
       if (sameData(earlier.choice, choice) || tester.isOver()) break
       const simpler = simplerOf(best, tester.test(best.steps.with(index, earlier)))
       if (simpler === best) continue
@@ -40,7 +40,7 @@ function useEarlierChoices<S extends object>(tester: TraceTester<S>, trace: Trac
   return best
 }
 
-function sortChoices<S extends object>(tester: TraceTester<S>, trace: Trace<S>): Trace<S> {
+function sortChoices<S extends object>(tester: TraceTester<S>, trace: FailingTrace<S>): FailingTrace<S> {
   let best = trace
   for (let first = 0; first < best.steps.length; first += 1) {
     for (let second = first + 1; second < best.steps.length && !tester.isOver(); second += 1) {
@@ -54,20 +54,22 @@ function sortChoices<S extends object>(tester: TraceTester<S>, trace: Trace<S>):
 }
 
 /** The better of two traces: the shorter one, then the one with fewer faults, then the one with earlier choices. */
-export function simplerOf<S extends object>(best: Trace<S>, other: Trace<S> | null): Trace<S> {
+export function simplerOf<S extends object>(best: FailingTrace<S>, other: FailingTrace<S> | null): FailingTrace<S> {
   if (other === null) return best
   const difference =
-    other.steps.length - best.steps.length || faultsOf(other) - faultsOf(best) || compare(ranksOf(other), ranksOf(best))
+    other.steps.length - best.steps.length ||
+    countFaults(other) - countFaults(best) ||
+    compare(rankChoices(other), rankChoices(best))
   return difference < 0 ? other : best
 }
 
-const faultsOf = <S extends object>({ steps }: Trace<S>) =>
+const countFaults = <S extends object>({ steps }: FailingTrace<S>) =>
   steps.filter(({ definition }) => definition.kind === "fault").length
 
-function ranksOf<S extends object>({ steps, states }: Trace<S>): readonly number[] {
+function rankChoices<S extends object>({ steps, states }: FailingTrace<S>): readonly number[] {
   const ranks = steps.map(({ definition, choice }, index) => {
     let rank = 0
-    for (const other of stepsOf(definition, states[index] as S)) {
+    for (const other of listSteps(definition, states[index] as S)) {
       if (sameData(other.choice, choice)) break
       rank += 1
     }
@@ -84,14 +86,14 @@ function compare(a: readonly number[], b: readonly number[]): number {
 type Name = string | number
 
 /** The words and numbers in the choices of the trace's actions, in order of appearance. */
-function namesIn<S extends object>({ model }: TraceTester<S>, { steps }: Trace<S>): readonly Name[] {
+function collectNames<S extends object>({ model }: TraceTester<S>, { steps }: FailingTrace<S>): readonly Name[] {
   const actions = new Set(steps.map(({ definition }) => definition))
   const choices = [...actions].flatMap((definition) =>
-    Array.from(stepsOf(definition, model.initial as S), ({ choice }) => choice),
+    Array.from(listSteps(definition, model.initial as S), ({ choice }) => choice),
   )
   const names = new Map<string, Name>()
   for (const choice of [...choices, ...steps.map((step) => step.choice)])
-    for (const name of namesOf(choice)) names.set(dataText(name), name)
+    for (const name of namesOf(choice)) names.set(toCanonicalJson(name), name)
   return [...names.values()]
 }
 
@@ -104,7 +106,7 @@ function namesOf(value: unknown): readonly Name[] {
 
 const words = /[\p{L}\p{N}_]+/gu
 
-function swapped<S extends object>(step: EnabledStep<S>, a: Name, b: Name): EnabledStep<S> {
+function swapNames<S extends object>(step: EnabledStep<S>, a: Name, b: Name): EnabledStep<S> {
   const choice = swap(step.choice, a, b)
   if (typeof step.definition.choices === "function") return { ...step, choice }
   const known = step.definition.choices.find((other) => sameData(other, choice))

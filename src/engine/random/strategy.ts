@@ -1,7 +1,7 @@
 import type { Action } from "../model.ts"
 import type { Strategy } from "../strategies.ts"
 import { namedActions } from "./by-name.ts"
-import { newNoteTried, type OnTried, type Picker, type RandomSource } from "./picker.ts"
+import { newNoteTried, type OnTried, type RandomSource, type StepPicker } from "./picker.ts"
 import { actionPriorities, priorities } from "./priorities.ts"
 import { swarm } from "./swarm.ts"
 
@@ -11,12 +11,12 @@ export function newPicker<S>(
   strategy: Exclude<Strategy, "events" | "races">,
   random: RandomSource,
   onTried: OnTried<S>,
-): Picker {
+): StepPicker {
   return { swarm, uniform, priorities, actionPriorities }[strategy](actions, random, onTried)
 }
 
 /** Every possible step is equally likely. */
-function uniform<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
+function uniform<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): StepPicker {
   const noteTried = newNoteTried(actions, onTried)
   const named = namedActions(actions)
   return (possible) => {

@@ -1,15 +1,15 @@
 import { cached } from "../../support/collections.ts"
 import { newInterner, rowKey } from "../components.ts"
-import type { Broken, Judge } from "../judge.ts"
+import type { PropertyChecker, ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import { enabledSteps, take } from "../walk.ts"
 
 /** Remembers the successors of states, because shrinking computes the same ones again and again, whatever the trace. */
-export interface Successors<S extends object> {
+export interface SuccessorCache<S extends object> {
   /** The state after an enabled step. Equal states are the same object. */
   next(state: S, step: EnabledStep<S>): S
   /** The first property that an enabled step violates. */
-  brokenBy(state: S, step: EnabledStep<S>): Broken | null
+  brokenBy(state: S, step: EnabledStep<S>): ViolatedProperty | null
   /** The enabled steps of a state. */
   enabled(state: S): readonly EnabledStep<S>[]
   /** A key that is the same for two states exactly when they are equal. */
@@ -19,13 +19,13 @@ export interface Successors<S extends object> {
 /** The state after a step, and what the step violates, once that was checked. */
 interface Edge<S> {
   readonly to: S
-  broken: Broken | null | undefined
+  broken: ViolatedProperty | null | undefined
 }
 
 /** States to remember. Beyond this, everything is forgotten, and computed again when it is needed. */
 const rememberedMax = 150_000
 
-export function newSuccessors<S extends object>(model: Model<S>, judge: Judge<S>): Successors<S> {
+export function newSuccessors<S extends object>(model: Model<S>, judge: PropertyChecker<S>): SuccessorCache<S> {
   const interner = newInterner(model)
   let known = new Map<string, S>()
   let after = new WeakMap<S, Map<EnabledStep<S>, Edge<S>>>()

@@ -1,7 +1,7 @@
 import type { Action } from "../model.ts"
-import { bitsOf, drawSalt } from "./by-name.ts"
-import { drawPhases, drawWeights, switchedOn } from "./phases.ts"
-import { newNoteTried, type OnTried, type Picker, type RandomSource } from "./picker.ts"
+import { drawSalt, mixHash } from "./by-name.ts"
+import { drawActiveActions, drawPhases, drawWeights } from "./phases.ts"
+import { newNoteTried, type OnTried, type RandomSource, type StepPicker } from "./picker.ts"
 
 /** Waiting times with an exponential distribution, by so many random bits. A table is quicker than a logarithm. */
 const waitBits = 12
@@ -15,19 +15,19 @@ const waits = Float32Array.from({ length: 2 ** waitBits }, (_, bits) => -Math.lo
  * To draw by weight, each action gets a random waiting time divided by its weight, and the first possible one wins. An action
  * that is not possible thus has no effect on the others.
  */
-export function swarm<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): Picker {
-  const on = switchedOn(actions, random)
-  const { calm, burst } = drawWeights(on, random)
+export function swarm<S>(actions: readonly Action<S>[], random: RandomSource, onTried: OnTried<S>): StepPicker {
+  const on = drawActiveActions(actions, random)
+  const { quiet, burst } = drawWeights(on, random)
   const hashes = on.map(({ hash }) => hash)
   const times = on.map(() => Number.POSITIVE_INFINITY)
   const noteTried = newNoteTried(actions, onTried)
   const isInBurst = drawPhases(random)
 
   return (possible) => {
-    const weights = isInBurst() ? burst : calm
+    const weights = isInBurst() ? burst : quiet
     const salt = drawSalt(random)
     for (let index = 0; index < times.length; index += 1) {
-      const wait = waits[bitsOf(salt, hashes[index] as number) >>> (32 - waitBits)] as number
+      const wait = waits[mixHash(salt, hashes[index] as number) >>> (32 - waitBits)] as number
       times[index] = wait / (weights[index] as number)
     }
     for (let left = times.length; left > 0; left -= 1) {

@@ -14,7 +14,7 @@ export interface Shard {
 }
 
 /** The runs of a shard. */
-export function rangeOf({ index, count }: Shard, runs: number): RunRange {
+export function computeShardRange({ index, count }: Shard, runs: number): RunRange {
   if (![index, count, runs].every(Number.isSafeInteger) || index < 1 || index > count)
     throw new QuorateError("USAGE", `shard ${index}/${count}: expected a part such as 3/16 of a finite number of runs`)
   if (count > runs)
@@ -24,7 +24,7 @@ export function rangeOf({ index, count }: Shard, runs: number): RunRange {
 }
 
 /** Reads the tallies of shards one by one, so that only one of them has to be in memory. */
-export function inOrder(tallies: Iterable<RunTally>): TallySource {
+export function readTalliesInOrder(tallies: Iterable<RunTally>): TallySource {
   const iterator = tallies[Symbol.iterator]()
   return ({ from, to }) => {
     const next = iterator.next()

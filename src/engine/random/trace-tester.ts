@@ -1,47 +1,47 @@
 import { cached } from "../../support/collections.ts"
 import { exhaustive } from "../exhaustive/exhaustive.ts"
-import { type Healed, heal } from "../healing.ts"
-import { type Broken, type Judge, judgeEndings, judgeOf } from "../judge.ts"
+import { type HealingResult, heal } from "../healing.ts"
+import { checkAfterHealing, newCheckerFor, type PropertyChecker, type ViolatedProperty } from "../judge.ts"
 import type { EnabledStep, Model } from "../model.ts"
 import type { Property } from "../property.ts"
-import { enabledAmong, findStep, initialState, isEnabled, take } from "../walk.ts"
-import type { Successors } from "./successors.ts"
+import { findStep, initialState, isEnabled, take, takeEnabledSteps } from "../walk.ts"
+import type { SuccessorCache } from "./successors.ts"
 
 /** A trace whose last step violates the target property. `states` begins with the initial state. */
-export interface Trace<S> {
+export interface FailingTrace<S> {
   readonly steps: readonly EnabledStep<S>[]
   readonly states: readonly S[]
-  readonly found: TargetBroken<S>
+  readonly found: TargetViolation<S>
 }
 
 /** How the target property is violated. */
-interface TargetBroken<S> {
+interface TargetViolation<S> {
   readonly kind: "target"
-  readonly broken: Broken
-  readonly healed?: Healed<S>
+  readonly broken: ViolatedProperty
+  readonly healed?: HealingResult<S>
 }
 
 /** What a step or a last state violates: the target, another property, or nothing. */
-export type Finding<S> = TargetBroken<S> | { readonly kind: "other" } | null
+export type ShrinkFinding<S> = TargetViolation<S> | { readonly kind: "other" } | null
 
 /** What the healing of a state violates, and its number of steps. */
 interface Healing<S> {
-  readonly finding: Finding<S>
+  readonly finding: ShrinkFinding<S>
   readonly cost: number
 }
 
 /** Tests whether traces violate one property, the target, and counts the states that this costs. */
-export interface TraceTester<S extends object> extends Pick<Successors<S>, "enabled" | "keyOf"> {
+export interface TraceTester<S extends object> extends Pick<SuccessorCache<S>, "enabled" | "keyOf"> {
   readonly model: Model<S>
   /** Takes those of the steps that are enabled. Returns the trace up to where it violates the target, or null. */
-  test(steps: readonly EnabledStep<S>[]): Trace<S> | null
+  test(steps: readonly EnabledStep<S>[]): FailingTrace<S> | null
   /** The state after a step, which is counted. */
   next(state: S, step: EnabledStep<S>): S
-  judgeStep(before: S, step: EnabledStep<S>): Finding<S>
+  checkStep(before: S, step: EnabledStep<S>): ShrinkFinding<S>
   /** Where the target is `afterHealing`: heals a state and checks the result. */
-  judgeHealed(state: S): Finding<S>
+  checkHealed(state: S): ShrinkFinding<S>
   /** Searches all traces that are shorter, within a limit. Null for `afterHealing`, which costs too much to check everywhere. */
-  searchShorter(trace: Trace<S>): ShorterSearch<S> | null
+  searchShorter(trace: FailingTrace<S>): ShorterSearch<S> | null
   /** Whether shrinking must end: it has made as many states as it may, or `shouldStop` says so. */
   isOver(): boolean
   statesMade(): number
@@ -60,8 +60,8 @@ export interface TraceTesterSetup<S extends object> {
   readonly model: Model<S>
   readonly sortedModel: Model<S>
   readonly properties: readonly Property<S>[]
-  readonly judge: Judge<S>
-  readonly successors: Successors<S>
+  readonly checker: PropertyChecker<S>
+  readonly successors: SuccessorCache<S>
   /** The name of the property that traces must violate. */
   readonly target: string
   readonly healingStepsMax: number
@@ -76,9 +76,9 @@ export interface TraceTesterSetup<S extends object> {
  * vanish for somebody who fixes that first.
  */
 export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): TraceTester<S> {
-  const { sortedModel: model, judge, target, successors, healingStepsMax, statesMax, shouldStop } = setup
+  const { sortedModel: model, checker, target, successors, healingStepsMax, statesMax, shouldStop } = setup
   const { enabled, keyOf } = successors
-  const targetJudge = judgeOf(setup.properties, target)
+  const targetJudge = newCheckerFor(setup.properties, target)
   /** Equal states are the same object, and shrinking returns to them often. */
   const healings = new WeakMap<S, Healing<S>>()
   let made = 0
@@ -88,13 +88,13 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     return successors.next(state, step)
   }
 
-  function judgeStep(before: S, step: EnabledStep<S>): Finding<S> {
+  function checkStep(before: S, step: EnabledStep<S>): ShrinkFinding<S> {
     const broken = successors.brokenBy(before, step)
     if (broken === null) return null
     return broken.property === target ? { kind: "target", broken } : { kind: "other" }
   }
 
-  function judgeHealed(state: S): Finding<S> {
+  function checkHealed(state: S): ShrinkFinding<S> {
     if (targetJudge.endings.length === 0) return null
     const { finding, cost } = cached(healings, state, () => healingOf(state))
     made += cost
@@ -103,7 +103,7 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
 
   function healingOf(state: S): Healing<S> {
     let cost = 0
-    const found = judgeEndings(targetJudge, (ending) => {
+    const found = checkAfterHealing(targetJudge, (ending) => {
       const healed = heal(setup.model, state, healingStepsMax, ending)
       cost += healed.steps.length
       return healed
@@ -118,11 +118,11 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     return steps.some((step) => {
       const before = state
       state = take(before, step)
-      return judge.ofStep(before, state, step) !== null
+      return checker.ofStep(before, state, step) !== null
     })
   }
 
-  function test(wanted: readonly EnabledStep<S>[]): Trace<S> | null {
+  function test(wanted: readonly EnabledStep<S>[]): FailingTrace<S> | null {
     const states = [initialState(model)]
     const steps: EnabledStep<S>[] = []
     let before = states[0] as S
@@ -132,22 +132,22 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
       const after = next(before, known)
       steps.push(known)
       states.push(after)
-      const finding = judgeStep(before, known)
+      const finding = checkStep(before, known)
       if (finding !== null) return finding.kind === "target" ? { steps, states, found: finding } : null
       before = after
     }
-    const finding = judgeHealed(before)
+    const finding = checkHealed(before)
     return finding?.kind === "target" ? { steps, states, found: finding } : null
   }
 
-  function searchShorter({ steps }: Trace<S>): ShorterSearch<S> | null {
+  function searchShorter({ steps }: FailingTrace<S>): ShorterSearch<S> | null {
     if (steps.length === 0) return { shorter: null, searchedTo: 0 }
     const judged = setup.properties.filter(({ name }) => name === target)
     if (judged.some(({ kind }) => kind === "afterHealing")) return null
     const report = exhaustive(model, judged, { depth: steps.length, maxStates: setup.certifyStatesMax, shouldStop })
     const { violation, provedDepth = 1 } = report
     if (violation === undefined) return { shorter: null, searchedTo: provedDepth - 1 }
-    return { shorter: enabledAmong(model, violation.steps), searchedTo: violation.length - 1 }
+    return { shorter: takeEnabledSteps(model, violation.steps), searchedTo: violation.length - 1 }
   }
 
   return {
@@ -156,8 +156,8 @@ export function newTraceTester<S extends object>(setup: TraceTesterSetup<S>): Tr
     keyOf,
     test,
     next,
-    judgeStep,
-    judgeHealed,
+    checkStep,
+    checkHealed,
     searchShorter,
     isOver: () => made >= statesMax || shouldStop(),
     statesMade: () => made,

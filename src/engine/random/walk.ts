@@ -5,7 +5,7 @@ import type { PossibleSteps } from "./picker.ts"
  * A model on its way from state to state, as random runs need it. Steps are known by numbers. There are two kinds, which
  * always agree: `RowWalk` remembers what the model's code did, and `PlainWalk` runs that code.
  */
-export interface Walk<S> extends PossibleSteps<number> {
+export interface ModelWalk<S> extends PossibleSteps<number> {
   /** Two hashes of the state; both are 0 in the initial state. */
   readonly low: number
   readonly high: number

@@ -6,7 +6,7 @@ import { modelOf, propertiesOf } from "../../../test/generated/described.ts"
 import { runs } from "../../../test/thorough.ts"
 import { everyoneServed, oneToken, ring, tokenMadeAgain } from "../../../test/toys/ring.ts"
 import { sameData } from "../data.ts"
-import { type Healed, heal } from "../healing.ts"
+import { type HealingResult, heal } from "../healing.ts"
 import { newRowModel } from "../memo/row-model.ts"
 import type { Model } from "../model.ts"
 import { always, alwaysNext, type Property, sometimes } from "../property.ts"
@@ -14,26 +14,26 @@ import { newDistinctStates } from "./distinct-states.ts"
 import { healWalk } from "./heal-walk.ts"
 import { PlainWalk } from "./plain-walk.ts"
 import { RowWalk } from "./row-walk.ts"
-import type { Walk } from "./walk.ts"
+import type { ModelWalk } from "./walk.ts"
 
 const everything = () => true
 
 /** The possible steps, by name. */
-const possibleSteps = <S>(walk: Walk<S>) =>
+const possibleSteps = <S>(walk: ModelWalk<S>) =>
   [...walk.all(everything)].map((step) => {
     const { action, choice } = walk.stepOf(step)
     return { action, choice, changes: walk.changes(step) }
   })
 
 /** All that can be seen of a walk, with the goals that were reached since the run began. */
-function seenOf<S>(walk: Walk<S>, reached: Set<string>) {
+function seenOf<S>(walk: ModelWalk<S>, reached: Set<string>) {
   for (const name of walk.reached) reached.add(name)
   const { low, high, isBroken } = walk
   return { low, high, isBroken, reached: [...reached].sort(), state: walk.state(), possible: possibleSteps(walk) }
 }
 
 /** Both walks heal as `heal` does, up to a violated property. They can go back and do it again, and begin again after that. */
-function expectSameHealing<S extends object>(model: Model<S>, walks: readonly Walk<S>[]): void {
+function expectSameHealing<S extends object>(model: Model<S>, walks: readonly ModelWalk<S>[]): void {
   const [onPlain, onRows] = walks.map((walk) => {
     const from = walk.state()
     const goBack = walk.mark()
@@ -55,7 +55,7 @@ function expectSameHealing<S extends object>(model: Model<S>, walks: readonly Wa
   expect(rows).toEqual(plain)
 }
 
-const plainly = <S>({ steps, ...rest }: Healed<S>) => ({
+const plainly = <S>({ steps, ...rest }: HealingResult<S>) => ({
   ...rest,
   steps: steps.map(({ action, choice }) => ({ action, choice })),
 })

@@ -1,9 +1,9 @@
 import type { Arrow } from "../../engine/index.ts"
-import type { Journey } from "../trace/journeys.ts"
-import type { Moment } from "../trace/moments.ts"
+import type { MessageDelivery } from "../trace/journeys.ts"
+import type { TraceMoment } from "../trace/moments.ts"
 
 /** Where a late message waits: on a line beside the lane of its receiver. Messages that wait together have different slots. */
-export interface Track extends Pick<Arrow, "from" | "to"> {
+export interface MessageTrack extends Pick<Arrow, "from" | "to"> {
   readonly slot: number
 }
 
@@ -15,12 +15,15 @@ export interface DrawnArrow extends Arrow {
 }
 
 /** A late message with its track. */
-export interface LateMessage extends Journey {
-  readonly track: Track
+export interface LateMessage extends MessageDelivery {
+  readonly track: MessageTrack
 }
 
 /** Gives each late message the first slot that is free while it waits. */
-export function onTracks<S>(journeys: readonly Journey[], moments: readonly Moment<S>[]): readonly LateMessage[] {
+export function assignTracks<S>(
+  journeys: readonly MessageDelivery[],
+  moments: readonly TraceMoment<S>[],
+): readonly LateMessage[] {
   const stepAt = (time: number): number => moments[time]?.number ?? (time < 0 ? 0 : Number.POSITIVE_INFINITY)
   const placed: LateMessage[] = []
   for (const journey of journeys.toSorted((a, b) => a.sent - b.sent)) {
@@ -35,7 +38,11 @@ export function onTracks<S>(journeys: readonly Journey[], moments: readonly Mome
 }
 
 /** The arrows of the moment at a position in a trace. A late message takes the place of the arrow by which it arrives. */
-export function arrowsAt<S>(moments: readonly Moment<S>[], now: number, late: readonly LateMessage[]): DrawnArrow[] {
+export function drawArrowsAt<S>(
+  moments: readonly TraceMoment<S>[],
+  now: number,
+  late: readonly LateMessage[],
+): DrawnArrow[] {
   const ended = late.filter((one) => one.ended === now)
   const isLate = ({ from, to }: Arrow): boolean =>
     ended.some(({ end, track }) => end === "arrived" && track.from === from && track.to === to)
@@ -57,7 +64,7 @@ function lateArrow({ track }: LateMessage, end: "sent" | "arrived" | "lost", say
 }
 
 /** One arrow for all messages of a kind between the same two processes. A message to oneself needs none. */
-export function together(arrows: readonly DrawnArrow[]): readonly DrawnArrow[] {
+export function mergeArrows(arrows: readonly DrawnArrow[]): readonly DrawnArrow[] {
   const byText = new Map<string, DrawnArrow>()
   for (const arrow of arrows.filter(({ from, to }) => from !== to)) {
     const key = JSON.stringify([arrow.from, arrow.to, arrow.says, arrow.late])
@@ -74,17 +81,17 @@ const firstSlotOffset = 0.48
 const slotsPerLane = 8
 
 /** The place of a track, in lanes from the first one: at the edge of the receiver's lane, towards the sender. */
-export function placeOf({ from, to, slot }: Track, lanes: readonly string[]): number {
+export function locateTrack({ from, to, slot }: MessageTrack, lanes: readonly string[]): number {
   const sender = lanes.indexOf(from)
   const receiver = lanes.indexOf(to)
   return receiver + Math.sign(sender - receiver) * (firstSlotOffset - (slot % slotsPerLane) * slotWidth)
 }
 
 /** Where an arrow begins and ends, in lanes from the first one. A lost message ends halfway to its receiver. */
-export function spanOf({ from, to, late }: DrawnArrow, lanes: readonly string[]): readonly [number, number] {
+export function locateArrow({ from, to, late }: DrawnArrow, lanes: readonly string[]): readonly [number, number] {
   const sender = lanes.indexOf(from)
   const receiver = lanes.indexOf(to)
   if (late === undefined) return [sender, receiver]
-  const track = placeOf({ from, to, slot: late.slot }, lanes)
+  const track = locateTrack({ from, to, slot: late.slot }, lanes)
   return late.end === "sent" ? [sender, track] : [track, late.end === "lost" ? (track + receiver) / 2 : receiver]
 }

@@ -1,9 +1,9 @@
 import type { Summary } from "../../engine/index.ts"
 import type { DrawnArrow } from "./arrows.ts"
-import type { DrawnStep, Picture } from "./picture.ts"
+import type { DrawnStep, TraceDiagram } from "./picture.ts"
 
 /** What a diagram says beside its steps. */
-export interface Caption {
+export interface DiagramCaption {
   /** The property, in a sentence. */
   readonly says: string
   /** Whether the last step violates it. */
@@ -16,21 +16,27 @@ export interface Caption {
 export const healingText = "Faults stop here. The rest is automatic."
 
 /** The step that violates the property. No single step violates a liveness property. */
-export const breakingStep = ({ steps }: Picture<DrawnStep>, { isBroken }: Caption): DrawnStep | undefined =>
-  isBroken && steps.every(({ part }) => part !== "healing") ? steps.at(-1) : undefined
+export const findViolatingStep = (
+  { steps }: TraceDiagram<DrawnStep>,
+  { isBroken }: DiagramCaption,
+): DrawnStep | undefined => (isBroken && steps.every(({ part }) => part !== "healing") ? steps.at(-1) : undefined)
 
 /** Those of some columns that a step has changed. */
-export function changedBy(step: DrawnStep, names: readonly string[], picture: Picture<DrawnStep>): readonly string[] {
+export function listChangedColumns(
+  step: DrawnStep,
+  names: readonly string[],
+  picture: TraceDiagram<DrawnStep>,
+): readonly string[] {
   const before = picture.steps[step.number - 2]?.summary ?? picture.start
   return names.filter((name) => (step.summary[name] ?? "") !== (before[name] ?? ""))
 }
 
 /** Some columns of a summary: `leader: 1 · ISR: 1,2`. */
-export const factsText = (names: readonly string[], summary: Summary): string =>
+export const formatFacts = (names: readonly string[], summary: Summary): string =>
   names.map((name) => `${name}: ${summary[name] || "none"}`).join(" · ")
 
 /** The label of an arrow. */
-export function arrowText({ says, count, link }: DrawnArrow): string {
+export function formatArrow({ says, count, link }: DrawnArrow): string {
   const linkLabels = { cut: "network partition", healed: "network heals" }
   const text = link === undefined ? says : linkLabels[link]
   return count > 1 ? `${text} (${count} times)` : text

@@ -2,20 +2,20 @@ import { sameData } from "../../engine/data.ts"
 import { heal } from "../../engine/healing.ts"
 import { enabledSteps, type Model, type Property, replay, type Step, type Where } from "../../engine/index.ts"
 import { take } from "../../engine/walk.ts"
-import { brokenAt } from "../trace/judge.ts"
-import { drawStep, healingMax, type Picture, type PictureStep, pictureOf } from "./picture.ts"
+import { checkPropertyAt } from "../trace/judge.ts"
+import { type DiagramStep, drawDiagram, drawStep, healingMax, type TraceDiagram } from "./picture.ts"
 
 /** Steps that a reader has taken and, if the faults have stopped, what happened on its own after them. */
-export interface OwnRun {
+export interface ExplorerRun {
   readonly steps: readonly Step[]
   readonly healing?: readonly Step[] | undefined
 }
 
 /** A step that is possible in some state, with what it would do. */
-export type PossibleStep = Pick<PictureStep, "step" | "name" | "kind" | "says" | "isMinor">
+export type PossibleStep = Pick<DiagramStep, "step" | "name" | "kind" | "says" | "isMinor">
 
 /** A property, and the number of the first step that violates it. */
-export interface BrokenProperty {
+export interface ExplorerViolation {
   readonly number: number
   readonly name: string
   readonly says: string
@@ -26,10 +26,10 @@ export interface Explorer {
   /** What could happen after these steps, without steps that change nothing. */
   next(steps: readonly Step[]): readonly PossibleStep[]
   /** The same steps, and what happens on its own once faults and users have stopped. */
-  healed(steps: readonly Step[]): OwnRun
-  draw(run: OwnRun): Picture
+  healed(steps: readonly Step[]): ExplorerRun
+  draw(run: ExplorerRun): TraceDiagram
   /** The properties that a run violates. */
-  judge(run: OwnRun): readonly BrokenProperty[]
+  judge(run: ExplorerRun): readonly ExplorerViolation[]
 }
 
 export function newExplorer<S extends object>(
@@ -37,7 +37,7 @@ export function newExplorer<S extends object>(
   properties: readonly Property<S>[],
   where: Where,
 ): Explorer {
-  const statesOf = ({ steps, healing = [] }: OwnRun): readonly S[] => replay(model, [...steps, ...healing]).states
+  const statesOf = ({ steps, healing = [] }: ExplorerRun): readonly S[] => replay(model, [...steps, ...healing]).states
   const lastOf = (steps: readonly Step[]): S => statesOf({ steps }).at(-1) ?? model.initial
   return {
     next(steps) {
@@ -53,12 +53,12 @@ export function newExplorer<S extends object>(
       steps,
       healing: heal(model, lastOf(steps), healingMax).steps.map(({ action, choice }) => ({ action, choice })),
     }),
-    draw: (run) => pictureOf(model, { ...run, where }),
+    draw: (run) => drawDiagram(model, { ...run, where }),
     judge(run) {
       const states = statesOf(run)
       const all = [...run.steps, ...(run.healing ?? [])]
       return properties.flatMap((property) => {
-        const number = firstBroken(property as Property<object>, states, all, isSettledFor(model, property, run))
+        const number = findFirstViolation(property as Property<object>, states, all, isSettledFor(model, property, run))
         return number < 0 ? [] : [{ number, name: property.name, says: property.says }]
       })
     },
@@ -66,14 +66,18 @@ export function newExplorer<S extends object>(
 }
 
 /** Whether a run ends in the way after which a property is checked. Some properties are about faults that stay. */
-function isSettledFor<S extends object>({ actions }: Model<S>, property: Property<S>, { healing }: OwnRun): boolean {
+function isSettledFor<S extends object>(
+  { actions }: Model<S>,
+  property: Property<S>,
+  { healing }: ExplorerRun,
+): boolean {
   if (healing === undefined || property.kind !== "afterHealing") return false
   const heals = new Set(actions.filter(({ kind }) => kind === "healing").map(({ name }) => name))
   return property.faultsStay !== true || !healing.some(({ action }) => heals.has(action))
 }
 
 /** The number of the first step that violates a property, 0 for the start, and -1 where nothing does. */
-function firstBroken(
+function findFirstViolation(
   property: Property<object>,
   states: readonly object[],
   steps: readonly Step[],
@@ -81,7 +85,7 @@ function firstBroken(
 ): number {
   if (property.kind === "sometimes") return -1
   if (property.kind !== "afterHealing")
-    return states.findIndex((state, at) => brokenAt(property, state, states[at - 1], steps[at - 1]) !== null)
+    return states.findIndex((state, at) => checkPropertyAt(property, state, states[at - 1], steps[at - 1]) !== null)
   const last = states.at(-1)
   return isSettled && last !== undefined && property.broken(last) !== null ? states.length - 1 : -1
 }

@@ -3,11 +3,11 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "../trace/read.ts"
-import { itfText } from "./itf.ts"
+import { formatItf } from "./itf.ts"
 
 const itfIn = (name: string) => {
   const { model, data } = readTrace(join(packageRoot, "traces", name), systems)
-  return JSON.parse(itfText(model, data, { source: name, description: "A property" }))
+  return JSON.parse(formatItf(model, data, { source: name, description: "A property" }))
 }
 
 /** Every value in a document, at any depth. */

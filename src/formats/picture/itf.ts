@@ -1,6 +1,6 @@
 import { type Model, replay, type Step } from "../../engine/index.ts"
 import { isMap } from "../../support/text.ts"
-import { stepText } from "../trace/steps.ts"
+import { formatTraceStep } from "../trace/steps.ts"
 
 /** The steps that lead somewhere and, where the trace ends in a loop, those that repeat forever. */
 export interface ItfParts {
@@ -19,15 +19,15 @@ export interface ItfMeta {
  * A trace in the Informal Trace Format (ADR-015 of Apalache), which Apalache, Quint and their tools read: the whole state after
  * each step, a line each.
  */
-export function itfText<S extends object>(model: Model<S>, parts: ItfParts, meta: ItfMeta): string {
+export function formatItf<S extends object>(model: Model<S>, parts: ItfParts, meta: ItfMeta): string {
   const { steps, healing = [], loop = [] } = parts
   const all = [...steps, ...healing, ...loop]
   const { states } = replay(model, all)
   const vars = Object.keys({ ...model.components, ...model.initial })
   const lines = states.map((state, index) => {
     const step = all[index - 1]
-    const values = vars.map((name) => [name, itfValue((state as Record<string, unknown>)[name])])
-    const about = { index, ...(step && { step: stepText(step) }) }
+    const values = vars.map((name) => [name, toItfValue((state as Record<string, unknown>)[name])])
+    const about = { index, ...(step && { step: formatTraceStep(step) }) }
     return `    ${JSON.stringify({ "#meta": about, ...Object.fromEntries(values) })}`
   })
   const head = { "#meta": { format: "ITF", "format-description": adr, ...meta }, vars }
@@ -44,13 +44,13 @@ const adr = "https://apalache-mc.org/docs/adr/015adr-trace.html"
  * Objects with the names of fields as keys are records, and all others are maps. The format has no `null` and no fractions:
  * they become texts.
  */
-function itfValue(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(itfValue)
+function toItfValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(toItfValue)
   if (isMap(value)) {
     const entries = Object.entries(value).filter(([, part]) => part !== undefined)
     const isRecord = entries.length > 0 && entries.every(([key]) => /^[A-Za-z_]\w*$/.test(key))
-    if (isRecord) return Object.fromEntries(entries.map(([key, part]) => [key, itfValue(part)]))
-    return { "#map": entries.map(([key, part]) => [/^\d{1,15}$/.test(key) ? Number(key) : key, itfValue(part)]) }
+    if (isRecord) return Object.fromEntries(entries.map(([key, part]) => [key, toItfValue(part)]))
+    return { "#map": entries.map(([key, part]) => [/^\d{1,15}$/.test(key) ? Number(key) : key, toItfValue(part)]) }
   }
   if (typeof value === "boolean" || typeof value === "string") return value
   if (typeof value === "number" && Number.isSafeInteger(value)) return value

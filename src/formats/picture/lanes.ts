@@ -1,5 +1,5 @@
 import type { Summary } from "../../engine/index.ts"
-import type { PictureStep } from "./picture.ts"
+import type { DiagramStep } from "./picture.ts"
 
 /** Processes that send requests stand on the left, and those that only serve others on the right. */
 const order = [
@@ -18,9 +18,9 @@ const order = [
  * Splits the columns of a summary into processes and other facts. A process has a number, as in `broker 1`, stands at an
  * end of some arrow, or acts in some step. Columns that are always empty are left out.
  */
-export function lanesOf(
+export function findLanes(
   rows: readonly Summary[],
-  steps: readonly (Pick<PictureStep, "arrows"> & Partial<Pick<PictureStep, "actors" | "waiting">>)[],
+  steps: readonly (Pick<DiagramStep, "arrows"> & Partial<Pick<DiagramStep, "actors" | "waiting">>)[],
 ): { readonly lanes: readonly string[]; readonly facts: readonly string[] } {
   const ends = new Set(
     steps.flatMap(({ arrows, waiting = [], actors = [] }) => [

@@ -3,13 +3,13 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "../trace/read.ts"
-import { mermaidText } from "./mermaid.ts"
-import { pictureOf } from "./picture.ts"
+import { formatMermaid } from "./mermaid.ts"
+import { drawDiagram } from "./picture.ts"
 
 const diagram = (name: string, says = "A property") => {
   const { model, data } = readTrace(join(packageRoot, "traces", name), systems)
-  const picture = pictureOf(model, { ...data, where: data.where ?? {} })
-  return mermaidText(picture, { says, isBroken: true, verdict: "✗ violated" })
+  const picture = drawDiagram(model, { ...data, where: data.where ?? {} })
+  return formatMermaid(picture, { says, isBroken: true, verdict: "✗ violated" })
 }
 
 test("a trace is a sequence diagram in a fenced block, with the step that violates the property in red", () => {

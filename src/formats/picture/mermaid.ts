@@ -1,13 +1,20 @@
-import { wrapped } from "../../support/text.ts"
+import { wrapText } from "../../support/text.ts"
 import type { DrawnArrow } from "./arrows.ts"
-import { arrowText, breakingStep, type Caption, changedBy, factsText, healingText } from "./caption.ts"
-import type { Picture, PictureStep } from "./picture.ts"
+import {
+  type DiagramCaption,
+  findViolatingStep,
+  formatArrow,
+  formatFacts,
+  healingText,
+  listChangedColumns,
+} from "./caption.ts"
+import type { DiagramStep, TraceDiagram } from "./picture.ts"
 
 /** Characters in a line of a note. */
 const noteWidth = 48
 
 /** The trace as a Mermaid sequence diagram, in a fenced block that an issue or a pull request shows as a diagram. */
-export function mermaidText(picture: Picture, caption: Caption): string {
+export function formatMermaid(picture: TraceDiagram, caption: DiagramCaption): string {
   const { lanes, facts, start, steps } = picture
   const { says, verdict } = caption
   const all = lanes.length === 0 ? ["everything"] : lanes
@@ -18,13 +25,13 @@ export function mermaidText(picture: Picture, caption: Caption): string {
     const last = found.at(-1) ?? all.at(-1) ?? ""
     return first === last ? idOf(first) : `${idOf(first)},${idOf(last)}`
   }
-  const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${lines(text)}`
-  const part = (name: PictureStep["part"]): readonly PictureStep[] => steps.filter((step) => step.part === name)
+  const note = (some: readonly string[], text: string): string => `Note over ${over(some)}: ${formatNote(text)}`
+  const part = (name: DiagramStep["part"]): readonly DiagramStep[] => steps.filter((step) => step.part === name)
   const healing = part("healing")
   const loop = part("loop")
-  const breaking = breakingStep(picture, caption)
-  const drawn = (step: PictureStep): readonly string[] => {
-    const now = factsText(changedBy(step, facts, picture), step.summary)
+  const breaking = findViolatingStep(picture, caption)
+  const drawn = (step: DiagramStep): readonly string[] => {
+    const now = formatFacts(listChangedColumns(step, facts, picture), step.summary)
     const text = now === "" ? step.says : `${step.says}; ${now}`
     const isBreaking = step === breaking
     const where = step.actors.some((actor) => all.includes(actor)) ? step.actors : all
@@ -32,51 +39,51 @@ export function mermaidText(picture: Picture, caption: Caption): string {
       // Mermaid has no arrow that spans rows. The note says that a message is delayed, and its arrow names the step.
       ...step.arrows
         .filter(({ late }) => late?.end !== "sent")
-        .map((arrow) => arrowLine(arrow, idOf, step.isMinor ? `${step.number}. ` : "")),
+        .map((arrow) => formatArrowLine(arrow, idOf, step.isMinor ? `${step.number}. ` : "")),
       ...(step.isMinor && step.arrows.length > 0 && !isBreaking
         ? []
         : [note(where, `${isBreaking ? "✗ " : ""}${step.number}. ${text}`)]),
     ]
-    return isBreaking ? ["rect rgba(220, 50, 50, 0.2)", ...body.map(indented), "end"] : body
+    return isBreaking ? ["rect rgba(220, 50, 50, 0.2)", ...body.map(indent), "end"] : body
   }
   const atStart = Object.entries(start).filter(([, value]) => value !== "")
   return [
     "```mermaid",
     "sequenceDiagram",
     ...[
-      `accTitle: ${escaped(says)}`,
-      ...all.map((lane) => `participant ${idOf(lane)} as ${escaped(lane)}`),
+      `accTitle: ${escapeMermaid(says)}`,
+      ...all.map((lane) => `participant ${idOf(lane)} as ${escapeMermaid(lane)}`),
       ...(atStart.length === 0
         ? []
         : [note(all, `At the start: ${atStart.map(([name, value]) => `${name} ${value}`).join(" · ")}`)]),
       ...part("steps").flatMap(drawn),
       ...(healing.length === 0 ? [] : [note(all, healingText)]),
       ...healing.flatMap(drawn),
-      ...(loop.length === 0 ? [] : ["loop forever", ...loop.flatMap(drawn).map(indented), "end"]),
+      ...(loop.length === 0 ? [] : ["loop forever", ...loop.flatMap(drawn).map(indent), "end"]),
       note(all, `${verdict}: ${says}`),
-    ].map(indented),
+    ].map(indent),
     "```",
   ].join("\n")
 }
 
-const indented = (line: string): string => `  ${line}`
+const indent = (line: string): string => `  ${line}`
 
-function arrowLine(arrow: DrawnArrow, idOf: (lane: string) => string, number: string): string {
+function formatArrowLine(arrow: DrawnArrow, idOf: (lane: string) => string, number: string): string {
   const { from, to, link, late } = arrow
   let line = "->>"
   if (link === "cut" || late?.end === "lost") line = "--x"
   else if (link === "healed" || late) line = "-->>"
-  return `${idOf(from)}${line}${idOf(to)}: ${escaped(number + arrowText(arrow))}`
+  return `${idOf(from)}${line}${idOf(to)}: ${escapeMermaid(number + formatArrow(arrow))}`
 }
 
 /** A text for a note: a line for each thing that happened, and long lines broken. */
-const lines = (text: string): string =>
+const formatNote = (text: string): string =>
   text
     .split("; ")
-    .flatMap((part) => wrapped(part, noteWidth))
-    .map(escaped)
+    .flatMap((part) => wrapText(part, noteWidth))
+    .map(escapeMermaid)
     .join("<br/>")
 
 /** Mermaid reads these characters as its own syntax, and a code block ends at a backtick. Their codes are shown as they are. */
-const escaped = (text: string): string =>
+const escapeMermaid = (text: string): string =>
   text.replaceAll(/\s+/g, " ").replaceAll(/[#;<>&%`"\\{}]/g, (character) => `#${character.charCodeAt(0)};`)

@@ -7,7 +7,7 @@ import { sameData } from "../../engine/data.ts"
 import { action, type Model, replay } from "../../engine/index.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "../trace/read.ts"
-import { pictureOf } from "./picture.ts"
+import { drawDiagram } from "./picture.ts"
 
 const folder = join(packageRoot, "traces")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".yaml"))
@@ -18,7 +18,7 @@ const traceIn = (name: string) => readTrace(join(folder, name), systems)
 
 const pictureIn = (name: string) => {
   const { model, data } = traceIn(name)
-  return pictureOf(model, { ...data, where: data.where ?? {} })
+  return drawDiagram(model, { ...data, where: data.where ?? {} })
 }
 
 /** Steps with their arrows, as `2. broker 1 → broker 2: fetch`. */
@@ -111,7 +111,7 @@ describe("a picture of a trace", () => {
       components: { count: "one" },
       actions: [increase],
     }
-    const { lanes, steps } = pictureOf(model, { steps: [{ action: "Increase", choice: {} }], where: {} })
+    const { lanes, steps } = drawDiagram(model, { steps: [{ action: "Increase", choice: {} }], where: {} })
     expect(lanes).toEqual([])
     expect(steps).toMatchObject([{ number: 1, says: "Increase", changes: { count: "0 → 1" } }])
   })

@@ -1,14 +1,14 @@
 import { type ActionKind, initialState, type Model, type Step, type Summary, type Where } from "../../engine/index.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { type Changes, changesBetween, inFull } from "../trace/changes.ts"
+import { groupBy } from "../../support/collections.ts"
+import { diffStates, inFull, type StateChanges } from "../trace/changes.ts"
 import { withLateMessages } from "../trace/late-messages.ts"
-import { lateJourneys } from "../trace/lateness.ts"
-import { isMajor, type Moment, momentsIn, momentsOf } from "../trace/moments.ts"
-import { sentence } from "../trace/sentence.ts"
-import { stepText } from "../trace/steps.ts"
+import { findLateDeliveries } from "../trace/lateness.ts"
+import { isMajor, splitStep, splitTrace, type TraceMoment } from "../trace/moments.ts"
+import { formatSentence } from "../trace/sentence.ts"
+import { formatTraceStep } from "../trace/steps.ts"
 import type { TraceParts } from "../trace/story.ts"
-import { arrowsAt, type DrawnArrow, onTracks, type Track, together } from "./arrows.ts"
-import { lanesOf } from "./lanes.ts"
+import { assignTracks, type DrawnArrow, drawArrowsAt, type MessageTrack, mergeArrows } from "./arrows.ts"
+import { findLanes } from "./lanes.ts"
 
 /** The part of a trace that a step is in: what led to the violation, what healed after that, or what repeats forever. */
 export type TracePart = "steps" | "healing" | "loop"
@@ -25,22 +25,22 @@ export interface DrawnStep {
   readonly isMinor: boolean
   readonly arrows: readonly DrawnArrow[]
   /** The late messages that wait from before the step until after it. */
-  readonly waiting?: readonly Track[]
+  readonly waiting?: readonly MessageTrack[]
   readonly summary: Summary
 }
 
 /** One step of a trace, with all that a reader can see of it. */
-export interface PictureStep extends DrawnStep {
+export interface DiagramStep extends DrawnStep {
   readonly step: Step
   /** The step by name, with its choice. */
   readonly name: string
   /** The processes that the step was about: `broker 1`. */
   readonly actors: readonly string[]
-  readonly changes: Changes
+  readonly changes: StateChanges
 }
 
 /** A trace as a diagram: a lane for each process, and the messages between them. It is plain data. */
-export interface Picture<S extends DrawnStep = PictureStep> {
+export interface TraceDiagram<S extends DrawnStep = DiagramStep> {
   readonly lanes: readonly string[]
   /** What the summary says of the whole system: leader, ISR. */
   readonly facts: readonly string[]
@@ -53,29 +53,29 @@ export interface Picture<S extends DrawnStep = PictureStep> {
 export const healingMax = 100
 
 /** Draws a trace from the `story` of its model. */
-export function pictureOf<S extends object>(model: Model<S>, parts: TraceParts): Picture {
+export function drawDiagram<S extends object>(model: Model<S>, parts: TraceParts): TraceDiagram {
   const { steps, where, healing = [], loop = [] } = parts
   const healed = loop.length > 0 ? healing : healing.slice(0, healingMax)
-  const plain = momentsOf(model, [...steps, ...healed, ...loop], where)
+  const plain = splitTrace(model, [...steps, ...healed, ...loop], where)
   const moments = withLateMessages(model, plain, where)
-  const late = onTracks(lateJourneys(model, plain, where), moments)
+  const late = assignTracks(findLateDeliveries(model, plain, where), moments)
   const partOf = (number: number): TracePart =>
     number <= steps.length ? "steps" : number <= steps.length + healed.length ? "healing" : "loop"
-  const drawn = [...groupedBy(moments, ({ number }) => number)].map(([number, ofStep]): PictureStep => {
+  const drawn = [...groupBy(moments, ({ number }) => number)].map(([number, ofStep]): DiagramStep => {
     const first = moments.indexOf(ofStep[0])
     const passing = late.filter(({ sent, ended }) => sent < first && ended >= first + ofStep.length)
     return {
       ...drawMoments(model, ofStep, where),
       number,
       part: partOf(number),
-      arrows: together(ofStep.flatMap((_, index) => arrowsAt(moments, first + index, late))),
+      arrows: mergeArrows(ofStep.flatMap((_, index) => drawArrowsAt(moments, first + index, late))),
       waiting: passing.map(({ track }) => track),
     }
   })
   const start = model.story?.summary(initialState(model), where) ?? {}
   const { legend } = model.story ?? {}
   return {
-    ...lanesOf([start, ...drawn.map(({ summary }) => summary)], drawn),
+    ...findLanes([start, ...drawn.map(({ summary }) => summary)], drawn),
     start,
     steps: drawn,
     ...(legend && { legend }),
@@ -88,31 +88,31 @@ export function drawStep<S extends object>(
   states: readonly [S, S],
   step: Step,
   where: Where,
-): Omit<PictureStep, "number" | "part"> {
-  const moments = momentsIn(model, states, step, where).map((moment) => ({ ...moment, number: 1 }))
-  const arrows = together(moments.flatMap((_, now) => arrowsAt(moments, now, [])))
-  return { ...drawMoments(model, moments as [Moment<S>, ...Moment<S>[]], where), arrows }
+): Omit<DiagramStep, "number" | "part"> {
+  const moments = splitStep(model, states, step, where).map((moment) => ({ ...moment, number: 1 }))
+  const arrows = mergeArrows(moments.flatMap((_, now) => drawArrowsAt(moments, now, [])))
+  return { ...drawMoments(model, moments as [TraceMoment<S>, ...TraceMoment<S>[]], where), arrows }
 }
 
 /** The words and the changes of a step, from its moments. The first one has the name of the step. */
 function drawMoments<S extends object>(
   model: Model<S>,
-  moments: readonly [Moment<S>, ...Moment<S>[]],
+  moments: readonly [TraceMoment<S>, ...TraceMoment<S>[]],
   where: Where,
-): Omit<PictureStep, "number" | "part" | "arrows"> {
+): Omit<DiagramStep, "number" | "part" | "arrows"> {
   const [{ step, before, happenings }] = moments
   const { after } = moments.at(-1) ?? moments[0]
   const major = moments.flatMap((moment) => moment.happenings.filter(isMajor))
-  const told = major.length > 0 ? major : happenings.slice(0, 1)
+  const shown = major.length > 0 ? major : happenings.slice(0, 1)
   return {
     step,
-    name: stepText(step),
+    name: formatTraceStep(step),
     kind: model.actions.find(({ name }) => name === step.action)?.kind ?? "protocol",
-    says: told.length === 0 ? stepText(step) : sentence(told),
+    says: shown.length === 0 ? formatTraceStep(step) : formatSentence(shown),
     isMinor: major.length === 0,
     actors: [...new Set(major.map(({ who }) => laneOf(who)))],
     summary: model.story?.summary(after, where) ?? {},
-    changes: changesBetween(before, after, inFull),
+    changes: diffStates(before, after, inFull),
   }
 }
 

@@ -3,12 +3,12 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "../trace/read.ts"
-import { pictureOf } from "./picture.ts"
-import { svgText } from "./svg.ts"
+import { drawDiagram } from "./picture.ts"
+import { renderSvg } from "./svg.ts"
 
 function drawn(bug: string, says = "A property"): string {
   const { model, data } = readTrace(join(packageRoot, `traces/bugs/${bug}.yaml`), systems)
-  return svgText(pictureOf(model, { ...data, where: data.where ?? {} }), {
+  return renderSvg(drawDiagram(model, { ...data, where: data.where ?? {} }), {
     says,
     isBroken: true,
     verdict: "✗ violated",

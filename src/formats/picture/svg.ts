@@ -1,8 +1,15 @@
 import type { Summary } from "../../engine/index.ts"
-import { wrapped } from "../../support/text.ts"
-import { type DrawnArrow, placeOf, spanOf, type Track } from "./arrows.ts"
-import { arrowText, breakingStep, type Caption, changedBy, factsText, healingText } from "./caption.ts"
-import type { DrawnStep, Picture } from "./picture.ts"
+import { wrapText } from "../../support/text.ts"
+import { type DrawnArrow, locateArrow, locateTrack, type MessageTrack } from "./arrows.ts"
+import {
+  type DiagramCaption,
+  findViolatingStep,
+  formatArrow,
+  formatFacts,
+  healingText,
+  listChangedColumns,
+} from "./caption.ts"
+import type { DrawnStep, TraceDiagram } from "./picture.ts"
 
 /** Sizes in pixels. `letter` is a generous mean width of a letter, because the reader's font is unknown. */
 const size = { margin: 14, number: 40, words: 352, lane: 116, line: 16, arrow: 19, letter: 8 } as const
@@ -30,32 +37,42 @@ interface Row {
 }
 
 /** The trace as a sequence diagram in SVG: what happened on the left, and a lane for each process on the right. */
-export function svgText(picture: Picture<DrawnStep>, caption: Caption): string {
+export function renderSvg(picture: TraceDiagram<DrawnStep>, caption: DiagramCaption): string {
   const { lanes, facts, start, steps } = picture
   const width = size.words + Math.max(lanes.length, 2) * size.lane + size.margin
-  const breaking = breakingStep(picture, caption)
-  const title = stacked([
+  const breaking = findViolatingStep(picture, caption)
+  const title = stackRows([
     gap(10),
-    textRow(`${caption.verdict}: ${caption.says}`, size.margin, width, caption.isBroken ? "strong bad" : "strong"),
+    drawTextRow(`${caption.verdict}: ${caption.says}`, size.margin, width, caption.isBroken ? "strong bad" : "strong"),
     gap(8),
     { height: 20, elements: lanes.map((lane, at) => text(lane, middleOf(at), 12, "strong middle")) },
   ])
   const known = (names: readonly string[]): readonly string[] => names.filter((name) => start[name])
-  const body = stacked([
-    beside(wordsRow("At the start", factsText(known(facts), start), "strong"), statesRow(known(lanes), start, lanes)),
+  const body = stackRows([
+    overlayRows(
+      drawDescription("At the start", formatFacts(known(facts), start), "strong"),
+      drawStatesRow(known(lanes), start, lanes),
+    ),
     ...steps.flatMap((step, index) => [
       ...(step.part === "steps" || step.part === steps[index - 1]?.part
         ? []
-        : [textRow(step.part === "loop" ? "This repeats forever." : healingText, size.margin, width, "strong soft")]),
-      stepRow(step, picture, step === breaking ? width : 0),
+        : [
+            drawTextRow(
+              step.part === "loop" ? "This repeats forever." : healingText,
+              size.margin,
+              width,
+              "strong soft",
+            ),
+          ]),
+      drawStepRow(step, picture, step === breaking ? width : 0),
     ]),
     gap(8),
   ])
-  const legend = textRow(picture.legend ?? "", size.margin, width, "small soft")
-  const { height, elements } = stacked([title, body, legend, gap(legend.height > 0 ? 8 : 0)])
+  const legend = drawTextRow(picture.legend ?? "", size.margin, width, "small soft")
+  const { height, elements } = stackRows([title, body, legend, gap(legend.height > 0 ? 8 : 0)])
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,
-    `<title>${escaped(caption.says)}</title>`,
+    `<title>${escapeXml(caption.says)}</title>`,
     style,
     `<rect class="paper" x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8"/>`,
     ...lanes.map((_, at) => `<path class="life" d="M${middleOf(at)} ${title.height}v${body.height - 8}"/>`),
@@ -65,16 +82,16 @@ export function svgText(picture: Picture<DrawnStep>, caption: Caption): string {
 }
 
 /** `brokenWidth` is the width of the red band behind a step that violates the property, and 0 for other steps. */
-function stepRow(step: DrawnStep, picture: Picture<DrawnStep>, brokenWidth: number): Row {
+function drawStepRow(step: DrawnStep, picture: TraceDiagram<DrawnStep>, brokenWidth: number): Row {
   const { lanes, facts } = picture
   const isBreaking = brokenWidth > 0
-  const look = isBreaking ? "strong bad" : step.isMinor ? "soft" : "strong"
+  const classes = isBreaking ? "strong bad" : step.isMinor ? "soft" : "strong"
   const says = step.isMinor && step.arrows.length > 0 && !isBreaking ? "" : step.says
-  const { height, elements } = beside(
-    wordsRow(says, factsText(changedBy(step, facts, picture), step.summary), look),
-    stacked([
-      ...step.arrows.map((arrow) => arrowRow(arrow, lanes)),
-      statesRow(changedBy(step, lanes, picture), step.summary, lanes),
+  const { height, elements } = overlayRows(
+    drawDescription(says, formatFacts(listChangedColumns(step, facts, picture), step.summary), classes),
+    stackRows([
+      ...step.arrows.map((arrow) => drawArrowRow(arrow, lanes)),
+      drawStatesRow(listChangedColumns(step, lanes, picture), step.summary, lanes),
     ]),
   )
   const band = `<rect class="broken" x="4" width="${brokenWidth - 8}" height="${height + 4}" rx="5" opacity="0.7"/>`
@@ -82,21 +99,21 @@ function stepRow(step: DrawnStep, picture: Picture<DrawnStep>, brokenWidth: numb
     height,
     elements: [
       ...(isBreaking ? [band] : []),
-      text(`${step.number}`, size.margin, 14, look),
-      ...waitingLines(step, lanes, height),
+      text(`${step.number}`, size.margin, 14, classes),
+      ...drawWaitingLines(step, lanes, height),
       ...elements,
     ],
   }
 }
 
 /** The upright parts of the late messages in a step of some height. */
-function waitingLines(
+function drawWaitingLines(
   { arrows, waiting = [] }: DrawnStep,
   lanes: readonly string[],
   height: number,
 ): readonly string[] {
-  const line = (track: Track, top: number, bottom: number): string =>
-    `<path class="arrow late" d="M${middleOf(placeOf(track, lanes))} ${top}V${bottom}"/>`
+  const line = (track: MessageTrack, top: number, bottom: number): string =>
+    `<path class="arrow late" d="M${middleOf(locateTrack(track, lanes))} ${top}V${bottom}"/>`
   return [
     ...waiting.map((track) => line(track, 0, height)),
     ...arrows.flatMap(({ from, to, late }, index) => {
@@ -109,38 +126,38 @@ function waitingLines(
 }
 
 /** A line for each thing that happened, and then the facts that it changed. */
-const wordsRow = (says: string, facts: string, look: string): Row =>
-  stacked([
+const drawDescription = (says: string, facts: string, classes: string): Row =>
+  stackRows([
     gap(2),
-    ...says.split("; ").map((part) => textRow(part, size.number, size.words, look)),
-    textRow(facts, size.number, size.words, "soft"),
+    ...says.split("; ").map((part) => drawTextRow(part, size.number, size.words, classes)),
+    drawTextRow(facts, size.number, size.words, "soft"),
   ])
 
-function textRow(words: string, left: number, right: number, look: string): Row {
-  const lines = words === "" ? [] : wrapped(words, Math.floor((right - left) / size.letter))
+function drawTextRow(words: string, left: number, right: number, classes: string): Row {
+  const lines = words === "" ? [] : wrapText(words, Math.floor((right - left) / size.letter))
   return {
     height: lines.length * size.line,
-    elements: lines.map((line, index) => text(line, left, index * size.line + 12, look)),
+    elements: lines.map((line, index) => text(line, left, index * size.line + 12, classes)),
   }
 }
 
-function arrowRow(arrow: DrawnArrow, lanes: readonly string[]): Row {
-  const [from = 0, to = 0] = spanOf(arrow, lanes).map(middleOf)
+function drawArrowRow(arrow: DrawnArrow, lanes: readonly string[]): Row {
+  const [from = 0, to = 0] = locateArrow(arrow, lanes).map(middleOf)
   const { link, late } = arrow
   const back = to > from ? -6 : 6
   const tips = { sent: "", lost: "m-4 -4l8 8m0 -8l-8 8", arrived: `m${back} -3.5l${-back} 3.5l${back} 3.5` }
-  const look = link === "cut" ? "arrow cut" : late ? "arrow late" : "arrow"
+  const classes = link === "cut" ? "arrow cut" : late ? "arrow late" : "arrow"
   return {
     height: size.arrow,
     elements: [
-      `<path class="${look}" d="M${from} ${size.arrow - 2.5}H${to}${tips[late?.end ?? "arrived"]}"/>`,
-      text(arrowText(arrow), (from + to) / 2, 12, "small middle soft label"),
+      `<path class="${classes}" d="M${from} ${size.arrow - 2.5}H${to}${tips[late?.end ?? "arrived"]}"/>`,
+      text(formatArrow(arrow), (from + to) / 2, 12, "small middle soft label"),
     ],
   }
 }
 
 /** The state of some processes, each in a box on its lane. */
-function statesRow(shown: readonly string[], summary: Summary, lanes: readonly string[]): Row {
+function drawStatesRow(shown: readonly string[], summary: Summary, lanes: readonly string[]): Row {
   const boxes = shown.map((lane): Row => {
     const middle = middleOf(lanes.indexOf(lane))
     const lines = (summary[lane] || "works").match(/\S.{0,15}(?= |$)|\S{1,16}/g) ?? []
@@ -154,19 +171,19 @@ function statesRow(shown: readonly string[], summary: Summary, lanes: readonly s
       ],
     }
   })
-  return beside(...boxes)
+  return overlayRows(...boxes)
 }
 
 const middleOf = (lane: number): number => Math.round(size.words + (lane + 0.5) * size.lane)
 
 const gap = (height: number): Row => ({ height, elements: [] })
 
-const beside = (...rows: readonly Row[]): Row => ({
+const overlayRows = (...rows: readonly Row[]): Row => ({
   height: Math.max(0, ...rows.map(({ height }) => height)),
   elements: rows.flatMap(({ elements }) => elements),
 })
 
-function stacked(rows: readonly Row[]): Row {
+function stackRows(rows: readonly Row[]): Row {
   let height = 0
   const elements = rows.flatMap((row) => {
     const top = height
@@ -178,9 +195,9 @@ function stacked(rows: readonly Row[]): Row {
   return { height, elements }
 }
 
-const text = (words: string, x: number, y: number, look: string): string =>
-  `<text class="${look}" x="${x}" y="${y}">${escaped(words)}</text>`
+const text = (words: string, x: number, y: number, classes: string): string =>
+  `<text class="${classes}" x="${x}" y="${y}">${escapeXml(words)}</text>`
 
 /** XML has no way to write most control characters. */
-const escaped = (words: string): string =>
+const escapeXml = (words: string): string =>
   words.replaceAll(/\p{Cc}/gu, " ").replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`)

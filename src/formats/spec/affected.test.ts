@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { affectedIn, hasBug } from "./affected.ts"
+import { hasBug, parseAffected } from "./affected.ts"
 
 describe("the releases that have a bug are read from the words of its entry", () => {
   test.each([
@@ -13,7 +13,7 @@ describe("the releases that have a bug are read from the words of its entry", ()
     ["every release with ZooKeeper, and before 3.5.0 without it", "3.5.0, without ZooKeeper only", {}],
     ["no release", "2.7.0", "none"],
   ])("%s, fixed in %s", (affected, fixed, releases) => {
-    expect(affectedIn({ affected, fixed })).toEqual(releases)
+    expect(parseAffected({ affected, fixed })).toEqual(releases)
   })
 
   test.each([
@@ -22,8 +22,8 @@ describe("the releases that have a bug are read from the words of its entry", ()
     ["before 2.1.0", "with KIP-320"],
     ["before the fix", "2.1.0"],
   ])("%s, fixed %s, says too little", (affected, fixed) => {
-    expect(affectedIn({ affected, fixed })).toBeUndefined()
-    expect(affectedIn({ affected, fixed, versions: { fixed: "2.1.0" } })).toEqual({ fixed: "2.1.0" })
+    expect(parseAffected({ affected, fixed })).toBeUndefined()
+    expect(parseAffected({ affected, fixed, versions: { fixed: "2.1.0" } })).toEqual({ fixed: "2.1.0" })
   })
 })
 

@@ -1,12 +1,12 @@
 import * as z from "zod"
-import { compareVersions, hasChange, lineOf, versionText } from "./versions.ts"
+import { compareVersions, hasChange, releaseLineOf, versionSchema } from "./versions.ts"
 
 const span = z.strictObject({
-  from: versionText
+  from: versionSchema
     .optional()
     .meta({ description: "The first affected release. If omitted, all releases before the fix are affected." }),
   fixed: z
-    .union([versionText, z.array(versionText).min(1)])
+    .union([versionSchema, z.array(versionSchema).min(1)])
     .optional()
     .meta({
       description:
@@ -20,7 +20,7 @@ export const affectedSchema = z.union([z.literal("none"), span, z.array(span).mi
     "The affected releases, if `affected` and `fixed` cannot be parsed: `none`, a range, or a list of ranges if the bug came back.",
 })
 
-export type Affected = z.infer<typeof affectedSchema>
+export type AffectedReleases = z.infer<typeof affectedSchema>
 
 const number = String.raw`\d+(?:\.\d+){1,3}`
 const one = new RegExp(`^${number}$`)
@@ -32,58 +32,58 @@ const range = new RegExp(`^(${number}) to (${number})$`)
  * `2.7.0, 2.7.1 and 2.8.0`, `all` or `no release`, with the release or releases that fixed it, if any; or
  * `every release with ZooKeeper`, whatever happened to it after ZooKeeper. Undefined if the words have another form.
  */
-export function affectedIn({
+export function parseAffected({
   affected = "",
   fixed = "",
   versions,
 }: {
   readonly affected?: string | undefined
   readonly fixed?: string | undefined
-  readonly versions?: Affected | undefined
-}): Affected | undefined {
+  readonly versions?: AffectedReleases | undefined
+}): AffectedReleases | undefined {
   if (versions !== undefined) return versions
   if (affected === "no release") return "none"
   if (/^every release with ZooKeeper\b/.test(affected)) return {}
-  const mended = many.test(fixed) ? numbersIn(fixed) : undefined
+  const fixedIn = many.test(fixed) ? extractVersions(fixed) : undefined
   const isNever = /^(not yet|never|no release)$/.test(fixed)
-  if (mended === undefined && !isNever) return undefined
-  const until = mended === undefined ? {} : { fixed: mended }
+  if (fixedIn === undefined && !isNever) return undefined
+  const until = fixedIn === undefined ? {} : { fixed: fixedIn }
   const [, before] = /^before (\S+)$/.exec(affected) ?? []
-  if (before !== undefined) return one.test(before) && mended?.includes(before) === true ? until : undefined
+  if (before !== undefined) return one.test(before) && fixedIn?.includes(before) === true ? until : undefined
   const [, first] = range.exec(affected) ?? /^(?:from|since) (\S+)$/.exec(affected) ?? []
   if (first !== undefined) return one.test(first) ? { from: first, ...until } : undefined
-  if (many.test(affected)) return { from: numbersIn(affected).sort(compareVersions)[0], ...until }
+  if (many.test(affected)) return { from: extractVersions(affected).sort(compareVersions)[0], ...until }
   return /^(all|every release)$/.test(affected) ? until : undefined
 }
 
-const numbersIn = (text: string): string[] => [...text.matchAll(new RegExp(number, "g"))].map(([found]) => found)
+const extractVersions = (text: string): string[] => [...text.matchAll(new RegExp(number, "g"))].map(([found]) => found)
 
-const spansOf = (affected: Affected) =>
+const spansOf = (affected: AffectedReleases) =>
   (affected === "none" ? [] : [affected].flat()).map(({ from = "0.0", fixed = [] }) => ({
     from,
     fixes: [fixed].flat(),
   }))
 
 /** Whether a release has a bug: it came with it or later, and not after the fix of its own line, or of an earlier one. */
-export const hasBug = (affected: Affected, version: string): boolean =>
+export const hasBug = (affected: AffectedReleases, version: string): boolean =>
   spansOf(affected).some(({ from, fixes }) => compareVersions(version, from) >= 0 && !hasChange(fixes, version))
 
 /** The first release with the fix after this one, if there is any. */
-export const nextFix = (affected: Affected, version: string): string | undefined =>
+export const findNextFix = (affected: AffectedReleases, version: string): string | undefined =>
   spansOf(affected)
     .flatMap(({ fixes }) => fixes)
     .sort(compareVersions)
     .find((fix) => compareVersions(fix, version) > 0)
 
 /** Why a search differs from an entry. The reason for a line also holds for its patch releases, until the bug comes or goes. */
-export function matrixReason(
-  bug: Parameters<typeof affectedIn>[0] & {
+export function findMatrixReason(
+  bug: Parameters<typeof parseAffected>[0] & {
     readonly matrix?: readonly { readonly profiles: readonly string[]; readonly because: string }[] | undefined
   },
   { name, version }: { readonly name: string; readonly version: string },
 ): string | undefined {
   const reasonFor = (profile: string) => bug.matrix?.find(({ profiles }) => profiles.includes(profile))?.because
-  const affected = affectedIn(bug) ?? "none"
-  const isLikeItsLine = hasBug(affected, version) === hasBug(affected, lineOf(version))
-  return reasonFor(name) ?? (isLikeItsLine ? reasonFor(name.replace(version, lineOf(version))) : undefined)
+  const affected = parseAffected(bug) ?? "none"
+  const isLikeItsLine = hasBug(affected, version) === hasBug(affected, releaseLineOf(version))
+  return reasonFor(name) ?? (isLikeItsLine ? reasonFor(name.replace(version, releaseLineOf(version))) : undefined)
 }

@@ -1,11 +1,11 @@
 import * as z from "zod"
 import { budgetLeft, type Model, type Property, propertiesNamed, unless } from "../../engine/index.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { type Path, type Problem, refusal } from "../../support/problem.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { keysAt, shapeOf } from "../../support/shape.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { propertiesByName, type System } from "./system.ts"
-import { everyAlternative, type Variations } from "./variations.ts"
+import { applyEachAlternative, type Variations } from "./variations.ts"
 
 /** The key `allowedLosses` of a scenario. */
 export const allowedLossesSchema = z.record(z.string(), z.array(z.string())).meta({
@@ -28,14 +28,14 @@ export function checkAllowedLosses(
   variations: Variations,
 ): void {
   if (Object.keys(losses).length === 0) return
-  const properties = everyAlternative(system, config, variations).flatMap((one) => propertiesByName(system, one))
+  const properties = applyEachAlternative(system, config, variations).flatMap((one) => propertiesByName(system, one))
   const valid = {
     budget: keysAt(shapeOf(system.config), ["budgets"]),
     property: ["all", ...new Set(properties.filter(({ kind }) => kind !== "sometimes").map(({ name }) => name))],
   }
-  const problemOf = (what: keyof typeof valid, name: string, at: Path): readonly Problem[] => {
+  const problemOf = (what: keyof typeof valid, name: string, at: DataPath): readonly InputProblem[] => {
     if (valid[what].includes(name)) return []
-    const says = `${at.join(".")}: expected a known ${what}, found ${name}${suggestion(name, valid[what])}`
+    const says = `${at.join(".")}: expected a known ${what}, found ${name}${formatSuggestion(name, valid[what])}`
     return [{ ...document.place(at, what === "budget" ? "key" : "value"), says }]
   }
   const problems = Object.entries(losses).flatMap(([budget, names]) => [
@@ -44,7 +44,7 @@ export function checkAllowedLosses(
       problemOf("property", exceptionIn(name) ?? name, ["allowedLosses", budget, index]),
     ),
   ])
-  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
 }
 
 /** The same properties, but a property is not checked once the run has spent a budget that may violate it. */

@@ -4,10 +4,10 @@ import { systems } from "../../../properties/systems.ts"
 import type { ClusterConfig } from "../../model/zk-mode/config.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 const read = (text: string, ...sets: readonly string[]) =>
-  scenarioOf(parseText(`model: cluster\nabout: x\n${text}`, "s.yaml"), systems, sets.map(parseOverride))
+  buildScenario(parseText(`model: cluster\nabout: x\n${text}`, "s.yaml"), systems, sets.map(parseOverride))
 
 const config = (text: string, ...sets: readonly string[]) => read(text, ...sets).config as ClusterConfig
 
@@ -105,7 +105,7 @@ describe("what can mean one thing is understood", () => {
 
   test("a scenario in JSON", () => {
     const text = '{\n\t"model": "cluster",\n\t"about": "x",\n\t"config": { "kafka": { "brokers": 4 } }\n}\n'
-    expect(scenarioOf(parseText(text, "s.json"), systems).config).toMatchObject({ kafka: { brokers: 4 } })
+    expect(buildScenario(parseText(text, "s.json"), systems).config).toMatchObject({ kafka: { brokers: 4 } })
   })
 
   test("the name of a property in parts selects them all", () => {
@@ -201,7 +201,7 @@ describe("--set", () => {
 
 describe("the words of operators without ZooKeeper", () => {
   const kraft = (set: string) =>
-    scenarioOf(parseText("model: kraft\nabout: x\n", "s.yaml"), systems, [parseOverride(set)])
+    buildScenario(parseText("model: kraft\nabout: x\n", "s.yaml"), systems, [parseOverride(set)])
 
   test.each([
     ["min.insync.replicas=2", { kafka: { topics: { payments: { minInsyncReplicas: 2 } } } }],

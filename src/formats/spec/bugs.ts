@@ -3,8 +3,8 @@ import { join } from "node:path"
 import * as z from "zod"
 import { strategies } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { nearest } from "../../support/nearest.ts"
-import { refusal } from "../../support/problem.ts"
+import { findNearest } from "../../support/nearest.ts"
+import { inputError } from "../../support/problem.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { affectedSchema } from "./affected.ts"
@@ -100,7 +100,7 @@ export const outOfScopeSchema = z.strictObject({
   source: bugSchema.shape.source,
 })
 
-export type OutOfScope = z.infer<typeof outOfScopeSchema>
+export type OutOfScopeBug = z.infer<typeof outOfScopeSchema>
 
 /** A bug, and the document that it was read from, which knows where each part of it stands. */
 export interface Bug extends z.infer<typeof bugSchema> {
@@ -108,16 +108,16 @@ export interface Bug extends z.infer<typeof bugSchema> {
 }
 
 /** What a folder of bugs has. */
-export interface Corpus {
+export interface BugCorpus {
   readonly bugs: readonly Bug[]
-  readonly outOfScope: readonly OutOfScope[]
+  readonly outOfScope: readonly OutOfScopeBug[]
 }
 
 /** All bugs of a folder that can be shown; see `readCorpus`. */
 export const readBugs = (folder: string): readonly Bug[] => readCorpus(folder).bugs
 
 /** All entries of a folder, one a file that is called like its id. Fails with BAD_SPEC where one is written wrongly. */
-export function readCorpus(folder: string): Corpus {
+export function readCorpus(folder: string): BugCorpus {
   if (!existsSync(folder)) throw new QuorateError("FILE", `${folder}: there is no such folder`)
   const { compare } = new Intl.Collator("en", { numeric: true })
   const entries = readdirSync(folder)
@@ -141,21 +141,21 @@ export function findEntry<Entry extends Named>(given: string, entries: readonly 
 }
 
 /** As `findEntry`, but fails with USAGE where there is none. */
-export function entryOf(given: string, corpus: Corpus): Bug | OutOfScope {
+export function requireBugEntry(given: string, corpus: BugCorpus): Bug | OutOfScopeBug {
   const found = entryOrAdvice(given, corpus)
   if (typeof found === "string") throw new QuorateError("USAGE", `bugs: ${found}`)
   return found
 }
 
 /** The entry with an id in a folder, or what is wrong with the id. Reads the whole folder only if no file has that name. */
-export function readEntryOf(given: string, folder: string): Bug | OutOfScope | string {
+export function readBugEntry(given: string, folder: string): Bug | OutOfScopeBug | string {
   const file = `${given}.yaml`
   const isThere = existsSync(folder) && readdirSync(folder).includes(file)
   return isThere ? readEntry(join(folder, file), given) : entryOrAdvice(given, readCorpus(folder))
 }
 
 /** The entries whose text matches. Only their files are parsed, because that takes most of the time. */
-export const readEntriesWith = (pattern: RegExp, folder: string): readonly (Bug | OutOfScope)[] =>
+export const readEntriesWith = (pattern: RegExp, folder: string): readonly (Bug | OutOfScopeBug)[] =>
   readdirSync(folder)
     .filter((file) => file.endsWith(".yaml") && pattern.test(readFileSync(join(folder, file), "utf8")))
     .toSorted()
@@ -165,19 +165,19 @@ export const readEntriesWith = (pattern: RegExp, folder: string): readonly (Bug 
 export const readOpenBugs = (folder: string): readonly Bug[] =>
   readEntriesWith(/^mended:/m, folder).filter((entry) => "document" in entry)
 
-function entryOrAdvice(given: string, { bugs, outOfScope }: Corpus): Bug | OutOfScope | string {
+function entryOrAdvice(given: string, { bugs, outOfScope }: BugCorpus): Bug | OutOfScopeBug | string {
   const entries = [...bugs, ...outOfScope]
-  return findEntry(given, entries) ?? unknownId(given, entries)
+  return findEntry(given, entries) ?? describeUnknownId(given, entries)
 }
 
 /** The message for an id that no entry has. */
-export function unknownId(given: string, entries: readonly Named[]): string {
+export function describeUnknownId(given: string, entries: readonly Named[]): string {
   // A similar number is another bug, so only the letters can be misspelt.
   const digitsOf = (id: string): string => id.replace(/\D/g, "")
   const similar = entries
     .flatMap((entry) => [...idsOf(entry), ...(entry.also ?? [])])
     .filter((id) => digitsOf(id) === digitsOf(given))
-  const meant = nearest(given, similar) ?? (digitsOf(given) === "" ? undefined : similar[0])
+  const meant = findNearest(given, similar) ?? (digitsOf(given) === "" ? undefined : similar[0])
   const advice =
     meant === undefined ? "it has no entry. `bugs` without an id lists all entries" : `did you mean ${meant}?`
   return `expected the id of a bug, found ${given}; ${advice}`
@@ -187,13 +187,13 @@ export function unknownId(given: string, entries: readonly Named[]): string {
 export const idJson = ({ id, number }: Named): { readonly id: string; readonly name?: string } =>
   number === undefined ? { id } : { id: number, name: id }
 
-function readEntry(path: string, name: string): Bug | OutOfScope {
+function readEntry(path: string, name: string): Bug | OutOfScopeBug {
   const document = readDocument(path)
   const isOutside = partAt(document.data, ["outOfScope"]) !== undefined
   const entry = isOutside
     ? checkDocument(document, outOfScopeSchema)
     : { ...checkDocument(document, bugSchema), document }
   const says = `id: expected ${name}, as the file is called, found ${entry.id}`
-  if (entry.id !== name) throw refusal("BAD_SPEC", path, [{ ...document.place(["id"]), says }])
+  if (entry.id !== name) throw inputError("BAD_SPEC", path, [{ ...document.place(["id"]), says }])
   return entry
 }

@@ -1,6 +1,6 @@
 import { cached } from "../../support/collections.ts"
-import { dotted, type Path } from "../../support/problem.ts"
-import { choicesAt, keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
+import { choicesAt, keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import type { System } from "./system.ts"
 
@@ -8,7 +8,7 @@ import type { System } from "./system.ts"
 export interface RuleChoice {
   /** As `--set` takes it: `kafka.truncation`. */
   readonly id: string
-  readonly path: Path
+  readonly path: DataPath
   /** All values; the first is the default. */
   readonly values: readonly string[]
   /** By value: `current`, `setting`, `older`, `wrong` or `unreleased`. The choices of a user's model have no labels. */
@@ -31,7 +31,7 @@ function findChoices({ config, rulesAt = [] }: Configurable): readonly RuleChoic
     keysAt(shape, part)
       .map((key) => [...part, key])
       .filter((path) => isListed(shape, path))
-      .map((path) => ({ id: dotted(path), path, values: choicesAt(shape, path), ...moreAt(shape, path) })),
+      .map((path) => ({ id: formatPath(path), path, values: choicesAt(shape, path), ...moreAt(shape, path) })),
   )
 }
 
@@ -47,11 +47,12 @@ export function profileChoices(system: System): readonly RuleChoice[] {
   )
 }
 
-const isListed = (shape: Shape, path: Path): boolean => shapesAt(shape, path).some((one) => one.enum !== undefined)
+const isListed = (shape: SchemaShape, path: DataPath): boolean =>
+  shapesAt(shape, path).some((one) => one.enum !== undefined)
 
 const moreKeys = ["labels", "labelled"] as const
 
-function moreAt(shape: Shape, path: Path): Pick<RuleChoice, (typeof moreKeys)[number]> {
+function moreAt(shape: SchemaShape, path: DataPath): Pick<RuleChoice, (typeof moreKeys)[number]> {
   const given = shapesAt(shape, path).flatMap((one) =>
     moreKeys.flatMap((key) => (one[key] === undefined ? [] : [[key, one[key]] as const])),
   )

@@ -1,9 +1,9 @@
 import { canSpend, type Model } from "../../engine/index.ts"
-import type { Path } from "../../support/problem.ts"
+import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import { ruleChoices } from "./choices.ts"
-import { unmetCondition } from "./conditions.ts"
-import type { Configuration } from "./configuration.ts"
+import { findUnmetCondition } from "./conditions.ts"
+import type { ResolvedConfiguration } from "./configuration.ts"
 import type { System } from "./system.ts"
 import { hasEffectElsewhere, type Variations } from "./variations.ts"
 
@@ -15,21 +15,21 @@ export interface ChangedRule {
 }
 
 /** The rules that a user has changed, and the budgets that the user has named. */
-export interface Chosen {
+export interface UserChoices {
   readonly rules: readonly ChangedRule[]
   readonly budgets: readonly string[]
 }
 
 /** Leaves out the keys that `notesOnNoEffect` names already. */
-export function chosenIn(
+export function findUserChoices(
   system: System,
-  { config, isChosen, profile }: Configuration,
+  { config, isChosen, profile }: ResolvedConfiguration,
   model: Model<object>,
   variations: Variations,
-): Chosen {
-  const mayMatter = (path: Path, isPossible = true): boolean =>
+): UserChoices {
+  const mayMatter = (path: DataPath, isPossible = true): boolean =>
     isChosen(path) &&
-    ((isPossible && unmetCondition(system, config, path) === undefined) ||
+    ((isPossible && findUnmetCondition(system, config, path) === undefined) ||
       hasEffectElsewhere(system, config, variations, path))
   const rules = ruleChoices(system).flatMap(({ id, path, values, labels }) => {
     const value = String(partAt(config, path))

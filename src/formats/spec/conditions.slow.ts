@@ -3,10 +3,10 @@ import { systems } from "../../../properties/systems.ts"
 import { explore } from "../../engine/index.ts"
 import { partAt } from "../../support/validate.ts"
 import { ruleChoices } from "./choices.ts"
-import { unmetCondition } from "./conditions.ts"
+import { findUnmetCondition } from "./conditions.ts"
 import { configsByGrain } from "./grains.ts"
 import { isSwitchedOff } from "./optional-part.ts"
-import { override } from "./overrides.ts"
+import { applyOverrides } from "./overrides.ts"
 import type { System } from "./system.ts"
 
 /** What a few seeded runs do: the steps of each action, and the states that they reach. */
@@ -24,7 +24,7 @@ test.each(levels)(
   ({ system, config }) => {
     // To set a choice of transactions switches them on, and then it has an effect.
     const idle = ruleChoices(system).filter(
-      ({ path }) => unmetCondition(system, config, path) !== undefined && !isSwitchedOff(system, config, path),
+      ({ path }) => findUnmetCondition(system, config, path) !== undefined && !isSwitchedOff(system, config, path),
     )
     const others = idle.map(({ id, path, values }) => ({
       text: id,
@@ -32,6 +32,6 @@ test.each(levels)(
       value: values.findLast((value) => value !== partAt(config, path)),
     }))
     expect(others.length).toBeGreaterThan(0)
-    expect(runsOf(system, override(system, config, others))).toEqual(runsOf(system, config))
+    expect(runsOf(system, applyOverrides(system, config, others))).toEqual(runsOf(system, config))
   },
 )

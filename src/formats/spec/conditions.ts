@@ -1,4 +1,4 @@
-import type { Path } from "../../support/problem.ts"
+import type { DataPath } from "../../support/problem.ts"
 import { shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import { isSwitchedOff } from "./optional-part.ts"
@@ -11,11 +11,11 @@ const condition = /\b(only|not) with `([\w.]+)(?:: (\w+))?`/gi
  * Why a key has no effect in a configuration, such as "with kraft.grain=log". Undefined if it can have one. This reads the
  * key's description, so the reference that users read and the notes cannot disagree.
  */
-export function unmetCondition(system: System, config: unknown, path: Path): string | undefined {
+export function findUnmetCondition(system: System, config: unknown, path: DataPath): string | undefined {
   if (isSwitchedOff(system, config, path)) return `without ${system.optionalPart?.key}`
   const description = shapesAt(shapeOf(system.config), path)[0]?.description ?? ""
   for (const [, word = "", key = "", value] of description.matchAll(condition)) {
-    const at = pathOf(system, key, path)
+    const at = resolveKey(system, key, path)
     const found = partAt(config, at)
     const isSo = value === undefined ? Boolean(found) : String(found) === value
     if (word.toLowerCase() === "not") {
@@ -26,7 +26,7 @@ export function unmetCondition(system: System, config: unknown, path: Path): str
 }
 
 /** A key without a dot stands beside the one that names it. For a budget, it is among the rules. */
-function pathOf({ config, rulesAt = [] }: System, key: string, namedBy: Path): Path {
+function resolveKey({ config, rulesAt = [] }: System, key: string, namedBy: DataPath): DataPath {
   const candidates = [namedBy.slice(0, -1), ...rulesAt].map((part) => [...part, key])
   return candidates.find((path) => shapesAt(shapeOf(config), path).length > 0) ?? key.split(".")
 }

@@ -1,19 +1,19 @@
 import type { ErrorCode } from "../../support/errors.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { dotted, type Path, refusal } from "../../support/problem.ts"
+import { type DataPath, formatPath, inputError } from "../../support/problem.ts"
 import { shapeOf } from "../../support/shape.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { profileChoices, ruleChoices } from "./choices.ts"
-import { unmetCondition } from "./conditions.ts"
-import { hintsFor } from "./known-settings.ts"
-import { meantOverrides } from "./meant-overrides.ts"
-import { type Lacking, newerThan } from "./newer-features.ts"
+import { findUnmetCondition } from "./conditions.ts"
+import { newKeyHints } from "./known-settings.ts"
+import { normaliseOverrides } from "./meant-overrides.ts"
+import { findUnsupportedFeatures, type UnsupportedFeatures } from "./newer-features.ts"
 import { isSwitchedOff } from "./optional-part.ts"
-import { type Override, override, removeAt } from "./overrides.ts"
+import { applyOverrides, type Override, removeAt } from "./overrides.ts"
 import { plainConfig } from "./plain-config.ts"
-import { type Profile, profileFor, readProfiles } from "./profiles.ts"
+import { type Profile, readProfiles, resolveProfile } from "./profiles.ts"
 import type { System } from "./system.ts"
 
 /** How a configuration is read from a document. */
@@ -29,7 +29,7 @@ export interface ConfigurationOptions {
 }
 
 /** A configuration, with notes on how it was interpreted. */
-export interface Configuration {
+export interface ResolvedConfiguration {
   readonly config: unknown
   readonly notes: readonly string[]
   /** The configuration before the overrides and the profile. */
@@ -38,7 +38,7 @@ export interface Configuration {
   readonly set: readonly Override[]
   readonly profile?: Profile
   /** Whether the user has chosen the value at a path, in the document or with `--set`. */
-  isChosen(path: Path): boolean
+  isChosen(path: DataPath): boolean
 }
 
 /**
@@ -56,53 +56,58 @@ export function readConfiguration(
     root = packageRoot,
     isComplete = false,
   }: ConfigurationOptions = {},
-): Configuration {
+): ResolvedConfiguration {
   const written = partAt(document.data, ["config"])
   const read = checkDocument(document, plainConfig(system.config), {
     at: ["config"],
     code,
-    hint: hintsFor(shapeOf(system.config), system),
+    hint: newKeyHints(shapeOf(system.config), system),
   })
-  const config = override(system, read, implied)
-  const { overrides, notes } = meantOverrides(system, config, given)
+  const config = applyOverrides(system, read, implied)
+  const { overrides, notes } = normaliseOverrides(system, config, given)
   const at = profilePath(system)
   const setsProfile = at !== undefined && overrides.some(({ path }) => isAt(path, at))
   const ofVersions = isComplete && setsProfile ? namedByProfiles(system, systems, root) : []
-  const isFree = (path: Path): boolean =>
+  const isFree = (path: DataPath): boolean =>
     overrides.every((one) => !isAt(one.path, path)) &&
-    (ofVersions.includes(dotted(path)) || partAt(written, path) === undefined)
-  const changed = override(system, config, overrides, { forgotten: ofVersions.filter((id) => isFree(id.split("."))) })
-  const setFor = (path: Path) => overrides.findLast((one) => isAt(one.path, path))?.text
-  const isChosen = (path: Path) => setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
+    (ofVersions.includes(formatPath(path)) || partAt(written, path) === undefined)
+  const changed = applyOverrides(system, config, overrides, {
+    forgotten: ofVersions.filter((id) => isFree(id.split("."))),
+  })
+  const setFor = (path: DataPath) => overrides.findLast((one) => isAt(one.path, path))?.text
+  const isChosen = (path: DataPath) =>
+    setFor(path) !== undefined || (!isComplete && partAt(written, path) !== undefined)
   const name = at === undefined ? undefined : partAt(changed, at)
   const plain = { config: changed, notes, written: config, set: overrides, isChosen }
   if (at === undefined || typeof name !== "string" || (isComplete && !setsProfile)) return plain
-  const named = profileFor(root, name, system, systems)
+  const named = resolveProfile(root, name, system, systems)
   if (typeof named === "string") {
-    if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${dotted(at)}=${name}: ${dotted(at)}: ${named}`)
-    throw refusal(code, document.file, [
-      { ...document.place(["config", ...at]), says: `config.${dotted(at)}: ${named}` },
+    if (setsProfile) throw new QuorateError("BAD_SPEC", `--set ${formatPath(at)}=${name}: ${formatPath(at)}: ${named}`)
+    throw inputError(code, document.file, [
+      { ...document.place(["config", ...at]), says: `config.${formatPath(at)}: ${named}` },
     ])
   }
   const { profile, note } = named
-  const behaviour = choicesOf(profile).filter(({ path }) => isFree(path) && !isSwitchedOff(system, changed, path))
-  const { refused, without } = newerThan(profile, system, changed, isChosen)
+  const behaviour = listProfileOverrides(profile).filter(
+    ({ path }) => isFree(path) && !isSwitchedOff(system, changed, path),
+  )
+  const { refused, without } = findUnsupportedFeatures(profile, system, changed, isChosen)
   if (refused.length > 0) {
-    const setProfile = setsProfile ? `${dotted(at)}=${name}` : undefined
-    throw refusalOf(refused, { document, code, setFor: (path) => setFor(path) ?? setProfile })
+    const setProfile = setsProfile ? `${formatPath(at)}=${name}` : undefined
+    throw unsupportedSettingsError(refused, { document, code, setFor: (path) => setFor(path) ?? setProfile })
   }
   return {
     ...plain,
     profile,
-    config: override(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
+    config: applyOverrides(system, changed, [{ text: name, path: at, value: profile.name }, ...behaviour, ...without]),
     notes: note === undefined ? notes : [...notes, note],
   }
 }
 
 /** The error for settings that a release does not have, where they were set: on the command line, or in the document. */
-function refusalOf(
-  refused: Lacking["refused"],
-  where: { readonly document: SpecDocument; readonly code: ErrorCode; setFor(path: Path): string | undefined },
+function unsupportedSettingsError(
+  refused: UnsupportedFeatures["refused"],
+  where: { readonly document: SpecDocument; readonly code: ErrorCode; setFor(path: DataPath): string | undefined },
 ): QuorateError {
   const set = refused.flatMap(({ path, says }) => {
     const text = where.setFor(path)
@@ -113,24 +118,24 @@ function refusalOf(
     ...where.document.place(["config", ...path]),
     says: `config.${says}`,
   }))
-  return refusal(where.code, where.document.file, problems)
+  return inputError(where.code, where.document.file, problems)
 }
 
 /** Like `readConfiguration`, but returns only the configuration. */
-export const configurationOf = (...how: Parameters<typeof readConfiguration>): unknown =>
+export const readPlainConfiguration = (...how: Parameters<typeof readConfiguration>): unknown =>
   readConfiguration(...how).config
 
 /** A configuration without the choices that have no effect in it. */
-export function inEffect(system: System, config: unknown): unknown {
+export function dropIneffectiveChoices(system: System, config: unknown): unknown {
   const data: unknown = JSON.parse(JSON.stringify(config))
   for (const { path } of ruleChoices(system))
-    if (unmetCondition(system, config, path) !== undefined) removeAt(data, path)
+    if (findUnmetCondition(system, config, path) !== undefined) removeAt(data, path)
   return data
 }
 
 /** Says which rules of a configuration no release has, because a verdict then says less about a real cluster. */
 export function notesOnUnreleased(system: System, config: unknown): readonly string[] {
-  const used = inEffect(system, config)
+  const used = dropIneffectiveChoices(system, config)
   const safer = ruleChoices(system)
     .filter(({ path, labels }) => labels?.[String(partAt(used, path))] === "unreleased")
     .map(({ id, path }) => `${id}=${partAt(used, path)}`)
@@ -138,7 +143,7 @@ export function notesOnUnreleased(system: System, config: unknown): readonly str
 }
 
 /** Where a configuration of a system names a profile. */
-export const profilePath = ({ profileAt }: System): Path | undefined =>
+export const profilePath = ({ profileAt }: System): DataPath | undefined =>
   profileAt === undefined ? undefined : [...profileAt, "profile"]
 
 /** The name of the profile in a configuration, or null where there is none. */
@@ -149,7 +154,7 @@ export function profileIn(system: System, config: unknown): string | null {
 }
 
 /** The rules of a version, as `--set` would set them. */
-export const choicesOf = ({ choices }: Profile): readonly Override[] =>
+export const listProfileOverrides = ({ choices }: Profile): readonly Override[] =>
   Object.entries(choices).map(([id, { is }]) => ({ text: `${id}=${is}`, path: id.split("."), value: is }))
 
 /** The rules that differ in some version. A profile that is set later decides these. */
@@ -161,5 +166,5 @@ function namedByProfiles(system: System, systems: readonly System[], root: strin
 }
 
 /** Whether an override sets a path or one of its ancestors. */
-const isAt = (set: Path, path: Path): boolean =>
+const isAt = (set: DataPath, path: DataPath): boolean =>
   set.length <= path.length && set.every((key, index) => key === path[index])

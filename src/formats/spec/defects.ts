@@ -1,24 +1,24 @@
-import { type Affected, affectedIn, hasBug } from "./affected.ts"
-import type { Bug, OutOfScope } from "./bugs.ts"
+import { type AffectedReleases, hasBug, parseAffected } from "./affected.ts"
+import type { Bug, OutOfScopeBug } from "./bugs.ts"
 import { worstFirst } from "./impact.ts"
-import { hiddenBy, type Rule } from "./rules.ts"
+import { hiddenBy, type SpecRule } from "./rules.ts"
 import { compareVersions } from "./versions.ts"
 
-export type Mode = "kraft" | "zookeeper"
+export type ReleaseMode = "kraft" | "zookeeper"
 
 /** What somebody runs. Without a mode, a release of Kafka stands for all the modes that it has. */
-export interface Release {
+export interface ProductRelease {
   readonly product: "kafka" | "zookeeper"
   readonly version: string
-  readonly mode?: Mode | undefined
+  readonly mode?: ReleaseMode | undefined
 }
 
 /** A bug as those who run a release see it, whether or not a model can show it. */
-export interface Defect extends Omit<OutOfScope, "outOfScope" | "source" | "versions"> {
+export interface CatalogueBug extends Omit<OutOfScopeBug, "outOfScope" | "source" | "versions"> {
   readonly number?: string | undefined
   readonly story?: readonly string[]
   /** Undefined if they are not known. */
-  readonly releases: Affected | undefined
+  readonly releases: AffectedReleases | undefined
   /** Nobody has reported it, and no real server has shown it. */
   readonly isPredicted: boolean
   /** The first release with the feature that it is about. */
@@ -27,25 +27,25 @@ export interface Defect extends Omit<OutOfScope, "outOfScope" | "source" | "vers
   readonly rule?: string
 }
 
-export function defectOf(entry: Bug | OutOfScope): Defect {
+export function toCatalogueBug(entry: Bug | OutOfScopeBug): CatalogueBug {
   const bug = "document" in entry ? entry : undefined
   return {
     ...entry,
-    releases: affectedIn(entry),
+    releases: parseAffected(entry),
     isPredicted: bug?.number !== undefined && bug.real?.is !== "reproduced",
     ...(bug?.model === "transactions" && { since: "0.11.0" }),
   }
 }
 
 /** The bugs and reports that a rule hides, and the tickets that changed it. */
-export function mentionedBy(rule: Rule): readonly Defect[] {
+export function listMentionedBugs(rule: SpecRule): readonly CatalogueBug[] {
   const part = rule.id.split(".")[0]
   const common = {
     system: part === "zookeeper" || part === "kraft" ? part : "kafka",
     rule: rule.id,
     isPredicted: false,
   } as const
-  const hidden = hiddenBy(rule).map(({ see, says, from, until, backports = [], system }): Defect => {
+  const hidden = hiddenBy(rule).map(({ see, says, from, until, backports = [], system }): CatalogueBug => {
     const fixed = until === undefined ? [] : [...backports, until]
     return {
       ...common,
@@ -58,32 +58,37 @@ export function mentionedBy(rule: Rule): readonly Defect[] {
     }
   })
   const changes = (rule.history ?? []).map(
-    ({ see }): Defect => ({ ...common, id: see, says: `It is about this rule: ${rule.says}`, releases: undefined }),
+    ({ see }): CatalogueBug => ({
+      ...common,
+      id: see,
+      says: `It is about this rule: ${rule.says}`,
+      releases: undefined,
+    }),
   )
   return [...hidden, ...changes]
 }
 
 /** The only mode of Kafka that has a bug, if the other one does not. */
-export const modeOf = ({ system, needs }: Defect): Mode | undefined =>
+export const modeOf = ({ system, needs }: CatalogueBug): ReleaseMode | undefined =>
   system === "kraft" ? "kraft" : needs?.includes("zookeeper") ? "zookeeper" : undefined
 
-export const modesIn = (version: string): readonly Mode[] => [
+export const modesIn = (version: string): readonly ReleaseMode[] => [
   ...(compareVersions(version, "2.8") >= 0 ? (["kraft"] as const) : []),
   ...(compareVersions(version, "4.0") < 0 ? (["zookeeper"] as const) : []),
 ]
 
-export function affects(defect: Defect, { product, version, mode }: Release): boolean {
-  const { system, releases = "none", since = "0.0" } = defect
+export function affects(bug: CatalogueBug, { product, version, mode }: ProductRelease): boolean {
+  const { system, releases = "none", since = "0.0" } = bug
   if ((system === "zookeeper") !== (product === "zookeeper")) return false
-  const own = modeOf(defect)
+  const own = modeOf(bug)
   if (own !== undefined && (!modesIn(version).includes(own) || (mode ?? own) !== own)) return false
   return compareVersions(version, since) >= 0 && hasBug(releases, version)
 }
 
-const rank = ({ harm }: Defect): number => (harm === undefined ? worstFirst.length : worstFirst.indexOf(harm))
+const rank = ({ harm }: CatalogueBug): number => (harm === undefined ? worstFirst.length : worstFirst.indexOf(harm))
 
 /** The bugs of a release, the worst first. Of equal ones, those that only the model predicts come last. */
-export const defectsIn = (all: readonly Defect[], release: Release): readonly Defect[] =>
+export const listBugsInRelease = (all: readonly CatalogueBug[], release: ProductRelease): readonly CatalogueBug[] =>
   all
-    .filter((defect) => affects(defect, release))
+    .filter((bug) => affects(bug, release))
     .sort((a, b) => rank(a) - rank(b) || Number(a.isPredicted) - Number(b.isPredicted))

@@ -1,9 +1,9 @@
-import { described } from "../../engine/answers.ts"
+import { describeValue } from "../../engine/answers.ts"
 import { checkProperties } from "../../engine/check-model.ts"
 import { sameData } from "../../engine/data.ts"
 import type { Model, Property } from "../../engine/index.ts"
-import { isPlainRecord, notPlain } from "../../engine/intern.ts"
-import { isPassing, QuorateError } from "../../support/errors.ts"
+import { explainNotPlain, isPlainRecord } from "../../engine/intern.ts"
+import { QuorateError, shouldPropagate } from "../../support/errors.ts"
 import {
   type AppliedExtension,
   type ModuleSource,
@@ -14,7 +14,7 @@ import {
 } from "./system.ts"
 
 /** What a user adds to a system: the exports of `--module`, or the same in a test. */
-export interface Extension {
+export interface SystemExtension {
   readonly properties?: readonly Property<never>[] | undefined
   readonly rules?: object | undefined
   readonly source?: ModuleSource | undefined
@@ -23,13 +23,13 @@ export interface Extension {
 }
 
 /** Extends each system. A rule that one of them lacks is an error only when that system builds a model. */
-export const extendSystems = (systems: readonly System[], extension: Extension): readonly System[] =>
+export const extendSystems = (systems: readonly System[], extension: SystemExtension): readonly System[] =>
   systems.map((system) => extendSystem(system, extension))
 
 /** A system whose models use the given rules, and which also checks the given properties. */
 export function extendSystem(
   system: System,
-  { properties = [], rules = {}, source, differenceFlags }: Extension,
+  { properties = [], rules = {}, source, differenceFlags }: SystemExtension,
 ): System {
   checkExtension({ properties, rules })
   if (properties.length === 0 && Object.keys(rules).length === 0) return system
@@ -65,7 +65,7 @@ export function withoutRules(system: System, names: readonly string[] = replaced
 /** Properties need the rules too: some count quorums, and some run a model of their own. */
 function partsWithRules(extension: AppliedExtension, names: readonly string[]) {
   const { base, properties } = extension
-  const rules = Object.fromEntries(names.map((name) => [name, countedRule(extension, name)]))
+  const rules = Object.fromEntries(names.map((name) => [name, countRuleCalls(extension, name)]))
   const restated = restatedProperties(extension)
   const isRestated = ({ name }: Property<object>): boolean => restated.includes(name)
   return {
@@ -87,27 +87,30 @@ export const restatedProperties = ({ base, rules }: AppliedExtension): readonly 
 ]
 
 /** Fails with BAD_MODEL unless these are an array of properties and an object of functions. */
-export function checkExtension({ properties = [], rules = {} }: Extension): void {
+export function checkExtension({ properties = [], rules = {} }: SystemExtension): void {
   const stray = Array.isArray(properties) ? properties.findIndex((one) => typeof one?.kind !== "string") : -1
   if (stray >= 0)
     throw new QuorateError(
       "BAD_MODEL",
-      `properties[${stray}] is ${described(properties[stray])}, but not a property. Define it with always({ name, says, broken })`,
+      `properties[${stray}] is ${describeValue(properties[stray])}, but not a property. Define it with always({ name, says, broken })`,
     )
   checkProperties(properties)
   if (!isPlainRecord(rules))
-    throw new QuorateError("BAD_MODEL", `rules is ${described(rules)}; it must be an object with one function per rule`)
+    throw new QuorateError(
+      "BAD_MODEL",
+      `rules is ${describeValue(rules)}; it must be an object with one function per rule`,
+    )
   for (const [name, rule] of Object.entries(rules))
     if (typeof rule !== "function")
       throw new QuorateError(
         "BAD_MODEL",
-        `rule ${name} is ${described(rule)}; it must be a function, (input, original) => result`,
+        `rule ${name} is ${describeValue(rule)}; it must be a function, (input, original) => result`,
       )
 }
 
 function buildModel(extension: AppliedExtension, config: unknown, names: readonly string[]): Model<object> {
   checkNames(extension, config)
-  const rules = Object.fromEntries(names.map((name) => [name, countedRule(extension, name)]))
+  const rules = Object.fromEntries(names.map((name) => [name, countRuleCalls(extension, name)]))
   const model = names.length === 0 ? extension.base.model(config) : extension.base.model(config, rules)
   return { ...model, symmetry: { none: "your own properties and rules may treat some servers differently" } }
 }
@@ -128,7 +131,7 @@ function checkNames({ base, rules, properties }: AppliedExtension, config: unkno
     )
 }
 
-function countedRule({ rules, usage, differenceFlags }: AppliedExtension, name: string): RuleFunction {
+function countRuleCalls({ rules, usage, differenceFlags }: AppliedExtension, name: string): RuleFunction {
   const counts = usage[name] as RuleUsage
   const index = Object.keys(rules).indexOf(name)
   return guardRule(name, rules[name] as RuleFunction, (differs) => {
@@ -160,15 +163,15 @@ function guardRule(name: string, rule: RuleFunction, onCall: (differs: boolean) 
     try {
       result = rule(copy, (given = copy) => original(given))
     } catch (cause) {
-      if (isPassing(cause)) throw cause
+      if (shouldPropagate(cause)) throw cause
       throw fail(`it threw ${String(cause)}`, cause)
     }
-    if (notPlain(copy, "input") !== null || JSON.stringify(copy) !== inputText)
+    if (explainNotPlain(copy, "input") !== null || JSON.stringify(copy) !== inputText)
       throw fail("it changed its argument. Change a copy instead, for example with toSorted() or { ...input }")
     // The rejection of an async rule would otherwise end the process before the message is printed.
     if (result instanceof Promise) result.catch(() => {})
-    if (notPlain(result, "result") !== null)
-      throw fail(`it returned ${described(result)}, which is not a valid decision`)
+    if (explainNotPlain(result, "result") !== null)
+      throw fail(`it returned ${describeValue(result)}, which is not a valid decision`)
     const resultText = JSON.stringify(result)
     const earlier = results.get(inputText) ?? resultText
     if (earlier !== resultText)

@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
 
 /** A scenario file, and the name to print for it. */
-export interface Found {
+export interface LocatedFile {
   readonly path: string
   readonly shownAs: string
 }
@@ -18,20 +18,20 @@ const folder = "spec/scenarios"
  * @example
  * const scenario = readScenario(findScenario("kip-101").path, systems)
  */
-export function findScenario(given: string, root = packageRoot): Found {
+export function findScenario(given: string, root = packageRoot): LocatedFile {
   const isFile = statSync(given, { throwIfNoEntry: false })?.isFile() ?? false
   if (isFile) return { path: given, shownAs: given }
-  const names = scenarioNames(root)
+  const names = listScenarioNames(root)
   const name = given.replace(/^(\.\/)?spec\/scenarios\//, "").replace(/\.ya?ml$/, "")
   if (names.includes(name)) return scenarioFile(name, root)
   if (existsSync(given)) return { path: given, shownAs: given }
   if (/\.ya?ml$/.test(given) && !given.startsWith(folder))
-    throw new QuorateError("FILE", `${given}: there is no such file${suggestion(name, names)}`)
-  throw new QuorateError("UNKNOWN_SCENARIO", `expected a scenario, found ${given}${suggestion(name, names)}`)
+    throw new QuorateError("FILE", `${given}: there is no such file${formatSuggestion(name, names)}`)
+  throw new QuorateError("UNKNOWN_SCENARIO", `expected a scenario, found ${given}${formatSuggestion(name, names)}`)
 }
 
 /** The names of the scenarios that come with this package, in order. */
-export function scenarioNames(root = packageRoot): readonly string[] {
+export function listScenarioNames(root = packageRoot): readonly string[] {
   const all = existsSync(join(root, folder))
     ? readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
     : []
@@ -42,7 +42,7 @@ export function scenarioNames(root = packageRoot): readonly string[] {
 }
 
 /** The file of a scenario of this package. */
-export const scenarioFile = (name: string, root = packageRoot): Found => ({
+export const scenarioFile = (name: string, root = packageRoot): LocatedFile => ({
   path: join(root, folder, `${name}.yaml`),
   shownAs: `${folder}/${name}.yaml`,
 })

@@ -1,5 +1,5 @@
 /** A term that `quorate explain` defines. */
-export interface Word {
+export interface GlossaryEntry {
   readonly term: string
   /** Other names that lead to it, including those in ids, files and earlier versions. */
   readonly also: readonly string[]
@@ -7,7 +7,7 @@ export interface Word {
 }
 
 /** Terms that have no usual name. `npm run readme` writes them to docs/reference/glossary.md. */
-export const glossary: readonly Word[] = [
+export const glossary: readonly GlossaryEntry[] = [
   {
     term: "scenario",
     also: [],
@@ -67,7 +67,7 @@ export const glossary: readonly Word[] = [
 ]
 
 /** The usual terms of model checking and testing, as they apply to Quorate. */
-const usualTerms: readonly Word[] = [
+const usualTerms: readonly GlossaryEntry[] = [
   {
     term: "property",
     also: ["promise"],
@@ -142,4 +142,4 @@ const usualTerms: readonly Word[] = [
 ]
 
 /** Every term that `quorate explain` defines without a run of the model. */
-export const ownWords: readonly Word[] = [...usualTerms, ...glossary]
+export const allGlossaryEntries: readonly GlossaryEntry[] = [...usualTerms, ...glossary]

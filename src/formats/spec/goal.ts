@@ -1,5 +1,5 @@
 import { type AlwaysNext, alwaysNext, type Sometimes } from "../../engine/index.ts"
 
 /** Turns a goal into the property that it is never reached, so that a shortest counterexample is a shortest path to it. */
-export const asProperty = ({ name, says, cites = [], reached }: Sometimes<object>): AlwaysNext<object> =>
+export const goalToProperty = ({ name, says, cites = [], reached }: Sometimes<object>): AlwaysNext<object> =>
   alwaysNext({ name, says, cites, broken: (...step) => (reached(...step) ? {} : null) })

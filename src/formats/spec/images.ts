@@ -1,5 +1,5 @@
 /** The images that read their variables in the same way. `plain` ones read none, and `unknown` ones are identified by their variables. */
-export type Family =
+export type ImageFamily =
   | "apache"
   | "confluent"
   | "local"
@@ -12,8 +12,8 @@ export type Family =
   | "unknown"
 
 /** What the name of an image shows. */
-export interface Image {
-  readonly family: Family
+export interface ContainerImage {
+  readonly family: ImageFamily
   /** The server that it starts unless it gets another command. */
   readonly kind?: "broker" | "zookeeper"
   /** Its name without registry and tag, for messages. */
@@ -21,7 +21,7 @@ export interface Image {
   readonly tag: string
 }
 
-const known: readonly (readonly [RegExp, Family, NonNullable<Image["kind"]>])[] = [
+const known: readonly (readonly [RegExp, ImageFamily, NonNullable<ContainerImage["kind"]>])[] = [
   [/^apache\/kafka(-native)?$/, "apache", "broker"],
   [/(^|\/)cp-(kafka|server|enterprise-kafka)$/, "confluent", "broker"],
   [/(^|\/)confluent-local$/, "local", "broker"],
@@ -38,13 +38,13 @@ const known: readonly (readonly [RegExp, Family, NonNullable<Image["kind"]>])[] 
 ]
 
 /** These only unpack a release of Kafka (kow3ns/kubernetes-kafka, `docker/`, and kubernetes/contrib, `statefulsets/kafka/`). */
-const ofKubernetes = new Map([
+const kubernetesReleases = new Map([
   ["kubernetes-kafka:1.0-10.2.1", "0.10.2.1"],
   ["k8skafka:v1", "0.10.2.0"],
 ])
 
 /** Recognises an image by the last two parts of its name, so that a copy in another registry counts too. */
-export function imageIn(text: string): Image {
+export function parseImage(text: string): ContainerImage {
   const parts = (text.slice(0, 1000).split("@")[0] ?? "").split("/")
   const [written = "", tag = ""] = (parts.pop() ?? "").split(":")
   // A variable without a value beside a name stands for a registry or a variant.
@@ -52,20 +52,20 @@ export function imageIn(text: string): Image {
   const title = owner === undefined || /[.:$]/.test(owner) ? `${name}` : `${owner}/${name}`
   const [, family, kind] = known.find(([pattern]) => pattern.test(title)) ?? []
   if (family !== undefined && kind !== undefined) return { family, kind, title, tag }
-  const isPlain = title === "strimzi/kafka" || ofKubernetes.has(`${name}:${tag}`)
+  const isPlain = title === "strimzi/kafka" || kubernetesReleases.has(`${name}:${tag}`)
   return { family: isPlain ? "plain" : "unknown", title, tag }
 }
 
 /** The product in an image that speaks Kafka's protocol or replicates in another way, so that Kafka's rules do not hold for it. */
-export function imitationIn(text: string): string | undefined {
-  const { title } = imageIn(text)
+export function detectCompatibleProduct(text: string): string | undefined {
+  const { title } = parseImage(text)
   const products = ["Redpanda", "WarpStream", "AutoMQ", "Bufstream", "Tansu"]
   if (/console|connect|operator/.test(title)) return undefined
   return products.find((product) => title.includes(product.toLowerCase()))
 }
 
 /** The release of Kafka in the last image of each series (debezium/container-images, `kafka/<series>/Dockerfile`). */
-const ofDebezium = new Map(
+const debeziumReleases = new Map(
   [
     "0.1=0.9.0.1 0.2=0.9.0.1 0.3=0.10.0.1 0.4=0.10.1.1 0.5=0.10.2.0 0.6=0.11.0.1 0.7=1.0.0 0.8=1.1.0 0.9=2.2.0",
     "0.10=2.3.0 1.0=2.4.0 1.1=2.4.0 1.2=2.5.0 1.3=2.6.0 1.4=2.6.1 1.5=2.7.0 1.6=2.7.1 1.7=2.8.1 1.8=3.0.0 1.9=3.2.0",
@@ -75,7 +75,7 @@ const ofDebezium = new Map(
 )
 
 /** hyperledger/fabric-baseimage, `images/kafka/Dockerfile` at each tag. 0.4.22 is the last one. */
-function ofFabric(tag: string): string | undefined {
+function findFabricRelease(tag: string): string | undefined {
   const patch = /^(latest|0\.4|)$/.test(tag) ? 22 : Number(/(?:^|-)0\.4\.(\d+)$/.exec(tag)?.[1])
   if (patch >= 6) return patch >= 16 ? "1.0.2" : "1.0.0"
   return patch === 5 ? "0.10.2.1" : patch === 4 ? "0.9.0.1" : undefined
@@ -90,16 +90,16 @@ const lastPatches = new Map(
 )
 
 /** The tag of an unknown image called `kafka`, if it is exactly a release of Kafka. That of Scala may come before it. */
-export function releaseSuggested({ family, title, tag }: Image): string | undefined {
+export function guessRelease({ family, title, tag }: ContainerImage): string | undefined {
   const [, series = "", patch] = /^(?:2\.1\d-)?([\d.]+)\.(\d)$/.exec(tag) ?? []
   const exists = Number(patch) <= (lastPatches.get(series) ?? -1)
   return exists && family === "unknown" && /(^|\/)kafka$/.test(title) ? `${series}.${patch}` : undefined
 }
 
 /** `KAFKA_HOME` in an image (wurstmeister/kafka-docker and debezium/container-images, `Dockerfile`). */
-export function kafkaHomeIn(text: string): string | undefined {
-  const { family, kind } = imageIn(text)
-  const homes: Partial<Record<Family, string>> = { wurstmeister: "/opt/kafka", debezium: "/kafka" }
+export function findKafkaHome(text: string): string | undefined {
+  const { family, kind } = parseImage(text)
+  const homes: Partial<Record<ImageFamily, string>> = { wurstmeister: "/opt/kafka", debezium: "/kafka" }
   return kind === "broker" ? homes[family] : undefined
 }
 
@@ -108,16 +108,16 @@ export function kafkaHomeIn(text: string): string | undefined {
  * Confluent counts its own releases, and publishes which Kafka each of them has ("Supported Versions and Interoperability"). It
  * does not do so for ZooKeeper. The tag of an unknown image may count anything, unless it names Kafka.
  */
-export function releaseIn(text: string): string | undefined {
-  const { family, kind, tag, title } = imageIn(text)
-  const named = /kafka-(\d+\.\d+\.\d+)/.exec(tag)?.[1] ?? ofKubernetes.get(`${title.split("/").at(-1)}:${tag}`)
+export function findImageRelease(text: string): string | undefined {
+  const { family, kind, tag, title } = parseImage(text)
+  const named = /kafka-(\d+\.\d+\.\d+)/.exec(tag)?.[1] ?? kubernetesReleases.get(`${title.split("/").at(-1)}:${tag}`)
   if (named !== undefined || kind === undefined) return named
-  if (title.startsWith("hyperledger/")) return kind === "broker" ? ofFabric(tag) : undefined
+  if (title.startsWith("hyperledger/")) return kind === "broker" ? findFabricRelease(tag) : undefined
   const [, major, minor, rest = ""] = /^(?:2\.1\d-(?=\d+\.))?v?(\d+)\.(\d+)((?:\.\d+)*)/.exec(tag) ?? []
   if (major === undefined || minor === undefined) return undefined
   if (family !== "debezium" && family !== "confluent" && family !== "local") return `${major}.${minor}${rest}`
   if (kind === "zookeeper") return undefined
-  return family === "debezium" ? ofDebezium.get(`${major}.${minor}`) : kafkaOfConfluent(`${major}.${minor}`)
+  return family === "debezium" ? debeziumReleases.get(`${major}.${minor}`) : kafkaOfConfluent(`${major}.${minor}`)
 }
 
 /** The Kafka release on which a version of Confluent Platform is based. Their patch numbers are unrelated. */

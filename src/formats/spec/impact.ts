@@ -17,11 +17,11 @@ export const harms = {
   delay: "Progress is delayed",
 } as const
 
-export type Harm = keyof typeof harms
-export const worstFirst = Object.keys(harms) as readonly Harm[]
+export type BugImpact = keyof typeof harms
+export const worstFirst = Object.keys(harms) as readonly BugImpact[]
 
-const needs = ["zookeeper", "elr", "followers", "min-isr"] as const
-export type Need = (typeof needs)[number]
+const preconditions = ["zookeeper", "elr", "followers", "min-isr"] as const
+export type BugPrecondition = (typeof preconditions)[number]
 
 /** It must fit into a cell of `quorate bugs --kafka`. */
 const phrase = (description: string) => z.string().min(1).max(64).optional().meta({ description })
@@ -31,7 +31,7 @@ export const impact = {
   harm: z.enum(worstFirst).optional().meta({ description: "The worst impact." }),
   takes: phrase("What triggers it, in a few words."),
   workaround: phrase("What to do without the fix, in a few words. Left out if nothing is known."),
-  needs: z.array(z.enum(needs)).min(1).optional().meta({
+  needs: z.array(z.enum(preconditions)).min(1).optional().meta({
     description:
       "What a Kafka cluster must have: ZooKeeper, eligible leader replicas, a second replica, or a min.insync.replicas above 1.",
   }),

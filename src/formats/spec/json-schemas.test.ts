@@ -6,17 +6,17 @@ import { toySystems } from "../../../test/toy-systems.ts"
 import { historyLine } from "../../oracle/history/judge-history.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { traceSchema } from "../trace/trace.ts"
-import { jsonSchemas, schemaFolder, schemaText } from "./json-schemas.ts"
+import { buildJsonSchemas, formatSchema, schemaFolder } from "./json-schemas.ts"
 
-test.each(Object.entries(jsonSchemas(systems, traceSchema, historyLine())))(
+test.each(Object.entries(buildJsonSchemas(systems, traceSchema, historyLine())))(
   "%s is fresh (npm run schema)",
   (name, schema) => {
-    expect(readFileSync(join(packageRoot, schemaFolder(name), name), "utf8")).toBe(schemaText(schema))
+    expect(readFileSync(join(packageRoot, schemaFolder(name), name), "utf8")).toBe(formatSchema(schema))
   },
 )
 
 test("what may be configured depends on the model", () => {
-  const { "scenario.schema.json": schema } = jsonSchemas(toySystems, traceSchema, historyLine())
+  const { "scenario.schema.json": schema } = buildJsonSchemas(toySystems, traceSchema, historyLine())
   expect(schema).toMatchObject({
     properties: { model: { enum: ["jugs", "lamp"] } },
     required: ["model", "about"],

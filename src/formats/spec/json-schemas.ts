@@ -17,23 +17,23 @@ const historyFile = "history.schema.json"
 export const schemaFolder = (name: string): string => (name === historyFile ? "docs" : "spec/schema")
 
 /** The schemas that give completion in editors, made of the definitions that files are checked by. */
-export function jsonSchemas(systems: readonly System[], trace: z.ZodType, history: z.ZodType): JsonSchemas {
+export function buildJsonSchemas(systems: readonly System[], trace: z.ZodType, history: z.ZodType): JsonSchemas {
   return {
-    [scenarioFile]: titled("A scenario of Quorate", {
+    [scenarioFile]: addTitle("A scenario of Quorate", {
       ...byModel(scenarioSchema, systems, ""),
       definitions: configurations(systems),
     }),
-    "trace.schema.json": titled("A trace of Quorate", byModel(trace, systems, scenarioFile)),
-    [historyFile]: titled("A line of a history that Quorate checks", numbersAsText(plain(history))),
-    "bug.schema.json": titled("A bug of Quorate's corpus", {
+    "trace.schema.json": addTitle("A trace of Quorate", byModel(trace, systems, scenarioFile)),
+    [historyFile]: addTitle("A line of a history that Quorate checks", numbersAsText(toEditorSchema(history))),
+    "bug.schema.json": addTitle("A bug of Quorate's corpus", {
       if: { required: ["outOfScope"] },
       // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-      then: plain(outOfScopeSchema),
+      then: toEditorSchema(outOfScopeSchema),
       else: byModel(bugSchema, systems, scenarioFile),
     }),
-    "term.schema.json": titled("A word that Quorate explains", byModel(termSchema, systems, scenarioFile)),
-    "profile.schema.json": titled("A version of a system", bySystem(systems)),
-    "rule.schema.json": titled("A file of Quorate's catalogue of rules", plain(rulesSchema)),
+    "term.schema.json": addTitle("A word that Quorate explains", byModel(termSchema, systems, scenarioFile)),
+    "profile.schema.json": addTitle("A version of a system", bySystem(systems)),
+    "rule.schema.json": addTitle("A file of Quorate's catalogue of rules", toEditorSchema(rulesSchema)),
   }
 }
 
@@ -43,7 +43,7 @@ const configurations = (systems: readonly System[]): Readonly<Record<string, obj
 
 /** Editors also accept the real names of the settings that have a counterpart, such as `cleanup.policy` under `kafka`. */
 function configuration({ about, config, knownSettings = [] }: System): object {
-  const schema = { description: about, ...plain(config) }
+  const schema = { description: about, ...toEditorSchema(config) }
   for (const { name, in: part, is, gather } of knownSettings) {
     const keys = partAt(schema, ["properties", part, "properties"]) as Record<string, object> | undefined
     if (keys && is && !gather) keys[name] ??= { description: `Sets ${is}` }
@@ -53,7 +53,7 @@ function configuration({ about, config, knownSettings = [] }: System): object {
 
 /** The value of `model` decides what may stand under `config`. */
 function byModel(schema: z.ZodType, systems: readonly System[], definedIn: string): object {
-  const base = plain(schema)
+  const base = toEditorSchema(schema)
   const names = systems.map(({ name }) => name)
   const properties = base.properties as Record<string, object>
   return {
@@ -70,7 +70,7 @@ function byModel(schema: z.ZodType, systems: readonly System[], definedIn: strin
 /** Only systems with versions have profiles. */
 function bySystem(systems: readonly System[]): object {
   const one = { enum: systems.filter(({ profileAt }) => profileAt !== undefined).map(({ name }) => name) }
-  const base = plain(profileSchema)
+  const base = toEditorSchema(profileSchema)
   const properties = base.properties as Record<string, object>
   return {
     ...base,
@@ -82,7 +82,7 @@ function bySystem(systems: readonly System[]): object {
 }
 
 /** A schema without the keywords of our own that an editor would not know. */
-function plain(schema: z.ZodType): Record<string, unknown> {
+function toEditorSchema(schema: z.ZodType): Record<string, unknown> {
   const { $schema: _, ...rest } = z.toJSONSchema(schema, {
     io: "input",
     target: "draft-7",
@@ -106,12 +106,12 @@ function numbersAsText(schema: object): object {
 }
 
 /** Draft 7 is the newest that all common editors know. */
-const titled = (title: string, schema: object): object => ({
+const addTitle = (title: string, schema: object): object => ({
   $schema: "http://json-schema.org/draft-07/schema#",
   title,
   ...schema,
 })
 
 /** The text of a schema file. */
-export const schemaText = (schema: object): string =>
+export const formatSchema = (schema: object): string =>
   `${JSON.stringify(schema, null, 1).replaceAll(/(?<!\},)\n *|(?<=\n) +/g, "")}\n`

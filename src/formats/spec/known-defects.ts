@@ -1,25 +1,25 @@
 import { join } from "node:path"
 import type { Property } from "../../engine/index.ts"
-import { refusal } from "../../support/problem.ts"
+import { inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
-import { type Bug, readEntryOf, readOpenBugs } from "./bugs.ts"
+import { type Bug, readBugEntry, readOpenBugs } from "./bugs.ts"
 import { ruleChoices } from "./choices.ts"
-import { type Override, override, overridesOf } from "./overrides.ts"
+import { applyOverrides, type Override, parseOverrides } from "./overrides.ts"
 import type { System } from "./system.ts"
 
 /** A known bug that the scenario treats as an expected failure, and that its configuration has. */
-export interface KnownDefect extends Pick<Bug, "id" | "says" | "property" | "onlyStalls"> {
+export interface KnownBug extends Pick<Bug, "id" | "says" | "property" | "onlyStalls"> {
   /** The rule choices that remove it. */
   readonly correction: readonly Override[]
 }
 
 /** The settings that fix some bugs. */
-export const correctionsOf = (defects: readonly KnownDefect[]): readonly Override[] =>
-  defects.flatMap(({ correction }) => correction)
+export const collectFixes = (bugs: readonly KnownBug[]): readonly Override[] =>
+  bugs.flatMap(({ correction }) => correction)
 
 /** Whether some settings name a rule of a bug, on its own or within a larger value. */
-export const isSetBy = ({ correction }: KnownDefect, set: readonly Override[]): boolean =>
+export const isSetBy = ({ correction }: KnownBug, set: readonly Override[]): boolean =>
   correction.some((rule) =>
     set.some(
       ({ path, value }) =>
@@ -28,38 +28,38 @@ export const isSetBy = ({ correction }: KnownDefect, set: readonly Override[]): 
   )
 
 /** The properties of a configuration, plus those that it would guarantee without its known bugs. */
-export function guaranteedDespite(
-  defects: readonly KnownDefect[],
+export function listGuaranteedProperties(
+  bugs: readonly KnownBug[],
   system: System,
   config: unknown,
 ): readonly Property<object>[] {
   const guaranteed = system.properties(config)
-  if (defects.length === 0) return guaranteed
-  const corrected = system.properties(override(system, config, correctionsOf(defects)))
-  const more = system.unpromised?.(config).filter(({ name }) => corrected.some((one) => one.name === name))
+  if (bugs.length === 0) return guaranteed
+  const withFixes = system.properties(applyOverrides(system, config, collectFixes(bugs)))
+  const more = system.unpromised?.(config).filter(({ name }) => withFixes.some((one) => one.name === name))
   return [...guaranteed, ...(more ?? [])]
 }
 
 /** The rules that a configuration shares with a bug, each with its right value. Empty if it does not have the bug. */
-export function correctionOf({ choice, mended = {} }: Bug, system: System, config: unknown): readonly Override[] {
+export function findFix({ choice, mended = {} }: Bug, system: System, config: unknown): readonly Override[] {
   const found = ({ path }: Override): unknown => partAt(config, path)
-  if (overridesOf(choice).some((one) => found(one) !== one.value)) return []
-  if (overridesOf(mended).some((one) => found(one) === undefined)) return []
+  if (parseOverrides(choice).some((one) => found(one) !== one.value)) return []
+  if (parseOverrides(mended).some((one) => found(one) === undefined)) return []
   const current = ruleChoices(system).flatMap(({ id, values: [first = ""] }) =>
     Object.hasOwn(choice, id) && !Object.hasOwn(mended, id) ? [[id, first] as const] : [],
   )
-  return overridesOf({ ...Object.fromEntries(current), ...mended }).filter((one) => found(one) !== one.value)
+  return parseOverrides({ ...Object.fromEntries(current), ...mended }).filter((one) => found(one) !== one.value)
 }
 
 /**
  * The bugs that a scenario lists, as far as its configuration has them. A fix never replaces a third value of its rule,
  * because it would then hide what that value breaks. Fails with BAD_SPEC where an id names no bug of this model.
  */
-export function readKnownDefects(
+export function readKnownBugs(
   document: SpecDocument,
   ids: readonly string[] | "all",
   { system, config, root }: { readonly system: System; readonly config: unknown; readonly root: string },
-): readonly KnownDefect[] {
+): readonly KnownBug[] {
   const released = new Map(ruleChoices(system).map(({ id, values: [first] }) => [id, first]))
   const folder = join(root, "spec/bugs")
   const foreignRule = ({ choice, mended }: Bug) =>
@@ -67,10 +67,10 @@ export function readKnownDefects(
 
   function listed(id: string, index: number): Bug {
     const refuse = (says: string): Error =>
-      refusal("BAD_SPEC", document.file, [
+      inputError("BAD_SPEC", document.file, [
         { ...document.place(["knownDefects", index]), says: `knownDefects.${index}: ${says}` },
       ])
-    const entry = readEntryOf(id, folder)
+    const entry = readBugEntry(id, folder)
     if (typeof entry === "string") throw refuse(entry)
     if ("outOfScope" in entry) throw refuse(`${entry.id} is not modelled, so no check can hit it. Remove it`)
     const foreign = foreignRule(entry)
@@ -80,7 +80,7 @@ export function readKnownDefects(
 
   const bugs = ids === "all" ? readOpenBugs(folder).filter((bug) => foreignRule(bug) === undefined) : ids.map(listed)
   return [...new Map(bugs.map((bug) => [bug.id, bug])).values()].flatMap((bug) => {
-    const correction = correctionOf(bug, system, config).filter(({ path }) => {
+    const correction = findFix(bug, system, config).filter(({ path }) => {
       const rule = path.join(".")
       return partAt(config, path) === (bug.choice[rule] ?? released.get(rule))
     })

@@ -1,21 +1,25 @@
 import { QuorateError } from "../../support/errors.ts"
-import { list, plain } from "../../support/nearest.ts"
-import { dotted, type Path } from "../../support/problem.ts"
-import { keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { joinTruncated, normaliseName } from "../../support/nearest.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
+import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
-import { asMeant, fieldsAt } from "./as-meant.ts"
-import { type FoundSetting, isCalled, settingIn, targetOf, translated } from "./known-settings.ts"
+import { ensureFieldsAt, normaliseDocument } from "./as-meant.ts"
+import { type FoundSetting, findKnownSetting, isCalled, resolveSettingPath, translateValue } from "./known-settings.ts"
 import type { Override } from "./overrides.ts"
 import type { KnownSetting, System } from "./system.ts"
 
 /** Overrides with the paths and values of the configuration, and notes for the user. */
-export interface Meant {
+export interface NormalisedOverrides {
   readonly overrides: readonly Override[]
   readonly notes: readonly string[]
 }
 
 /** Overrides as they were meant: their paths may have the names of topics and of Kafka's own settings in them. */
-export function meantOverrides(system: System, config: unknown, overrides: readonly Override[]): Meant {
+export function normaliseOverrides(
+  system: System,
+  config: unknown,
+  overrides: readonly Override[],
+): NormalisedOverrides {
   if (typeof overrides.every !== "function" || !overrides.every((one) => Array.isArray(one?.path)))
     throw new QuorateError("USAGE", 'overrides: expected a list such as [parseOverride("kafka.brokers=5")]')
   const shape = shapeOf(system.config)
@@ -26,31 +30,31 @@ export function meantOverrides(system: System, config: unknown, overrides: reado
   const meant = overrides.flatMap((one) => {
     // Left for validation to reject, because assigning this key would pollute the prototype.
     if (one.path.includes("__proto__")) return [one]
-    const { path, found } = targetOfSet(dotted(one.path), { shape, settings, config: now, value: one.value })
-    const all = found === undefined ? [{ ...one, path }] : borrowed(found.setting, path, one, now)
+    const { path, found } = resolveSetPath(formatPath(one.path), { shape, settings, config: now, value: one.value })
+    const all = found === undefined ? [{ ...one, path }] : translateSetting(found.setting, path, one, now)
     if (all.length > 1)
       notes.push(
-        `--set ${one.text} is for all ${String(all[0]?.path.at(-3))}: ${list(all.map((each) => String(each.path.at(-2))))}`,
+        `--set ${one.text} is for all ${String(all[0]?.path.at(-3))}: ${joinTruncated(all.map((each) => String(each.path.at(-2))))}`,
       )
-    const read = all.map((each) => ({ ...each, value: valueAt(each, shape, system) }))
-    for (const each of read) fieldsAt(now, each.path.slice(0, -1))[String(each.path.at(-1))] = each.value
+    const read = all.map((each) => ({ ...each, value: normaliseValue(each, shape, system) }))
+    for (const each of read) ensureFieldsAt(now, each.path.slice(0, -1))[String(each.path.at(-1))] = each.value
     return read
   })
   return { overrides: meant, notes }
 }
 
 /** A setting of the real system as overrides of ours; several where it is for every topic. */
-function borrowed(setting: KnownSetting, part: Path, one: Override, config: unknown): readonly Override[] {
-  const value = setting.gather === undefined ? translated(setting, one.value) : undefined
+function translateSetting(setting: KnownSetting, part: DataPath, one: Override, config: unknown): readonly Override[] {
+  const value = setting.gather === undefined ? translateValue(setting, one.value) : undefined
   if (setting.is === undefined || value === undefined)
     throw new QuorateError(
       "BAD_SPEC",
-      `--set ${one.text}: expected a known key, found ${dotted(one.path)}; ${setting.says}`,
+      `--set ${one.text}: expected a known key, found ${formatPath(one.path)}; ${setting.says}`,
     )
-  return everyPath(targetOf(setting, part), config).map((path) => ({ ...one, path, value }))
+  return expandWildcard(resolveSettingPath(setting, part), config).map((path) => ({ ...one, path, value }))
 }
 
-function everyPath(path: Path, config: unknown): readonly Path[] {
+function expandWildcard(path: DataPath, config: unknown): readonly DataPath[] {
   const star = path.indexOf("*")
   if (star < 0) return [path]
   const all = partAt(config, path.slice(0, star))
@@ -59,27 +63,27 @@ function everyPath(path: Path, config: unknown): readonly Path[] {
 }
 
 /** Normalises a value as if a scenario file had it at this path. */
-function valueAt({ text, path, value }: Override, shape: Shape, { knownSettings = [] }: System): unknown {
+function normaliseValue({ text, path, value }: Override, shape: SchemaShape, { knownSettings = [] }: System): unknown {
   const at = ["config", ...path]
   const document = {
     file: text,
     data: at.reduceRight((inner: unknown, key) => ({ [key]: inner }), value),
     place: () => ({ line: 1, column: 1 }),
-    typed: (one: Path) =>
+    typed: (one: DataPath) =>
       one.length === at.length && typeof value === "number" ? text.slice(text.indexOf("=") + 1).trim() : undefined,
   }
-  return partAt(asMeant(document, { type: "object", properties: { config: shape } }, knownSettings).data, at)
+  return partAt(normaliseDocument(document, { type: "object", properties: { config: shape } }, knownSettings).data, at)
 }
 
 /** What the text before the `=` of a `--set` leads to: a place in the configuration, or a setting of the real system in a part of it. */
 interface Target {
-  readonly path: Path
+  readonly path: DataPath
   readonly found?: FoundSetting
 }
 
 /** What a search for a path goes by. */
 interface Definition {
-  readonly shape: Shape
+  readonly shape: SchemaShape
   readonly settings: readonly KnownSetting[]
   /** The configuration as it is, which knows the names of topics. */
   readonly config: unknown
@@ -92,13 +96,13 @@ interface Definition {
  * so every way to take the path apart is tried; one that goes through a topic which exists is preferred, then the longest.
  * A path that leads nowhere is taken apart at each dot, and at a new topic before the last one.
  */
-function targetOfSet(text: string, definition: Definition): Target {
+function resolveSetPath(text: string, definition: Definition): Target {
   const words = text.split(".").map((word) => word.trim())
-  const found = targets(words, [], definition).filter((one) => isFor(one, definition))
+  const found = listTargets(words, [], definition).filter((one) => isFor(one, definition))
   const known = ({ path }: Target): number =>
     path.filter((_, end) => partAt(definition.config, path.slice(0, end + 1)) !== undefined).length
   const [best] = found.toSorted((a, b) => known(b) - known(a) || b.path.length - a.path.length)
-  return best ?? settingAnywhere(text, definition.settings) ?? { path: asFarAsKnown(words, [], definition) }
+  return best ?? findSettingAnywhere(text, definition.settings) ?? { path: splitUnknownPath(words, [], definition) }
 }
 
 /** Whether a value can stand at a place at all: no topic is a number. */
@@ -111,37 +115,37 @@ function isFor({ path, found }: Target, { shape, value }: Definition): boolean {
 }
 
 /** A setting of the real system without the part that it belongs to: `--set min.insync.replicas=1`. */
-function settingAnywhere(text: string, settings: readonly KnownSetting[]): Target | undefined {
+function findSettingAnywhere(text: string, settings: readonly KnownSetting[]): Target | undefined {
   const setting = settings.find((one) => !one.in.includes("*") && isCalled(one, text))
   return setting === undefined ? undefined : { path: setting.in.split("."), found: { setting, number: "" } }
 }
 
-function targets(words: readonly string[], at: Path, definition: Definition): readonly Target[] {
+function listTargets(words: readonly string[], at: DataPath, definition: Definition): readonly Target[] {
   if (words.length === 0) return [{ path: at }]
   const { shape, settings } = definition
   const own = keysAt(shape, at)
   const isOpen = isOpenAt(shape, at)
-  const found = settingIn(settings, at, words.join("."))
+  const found = findKnownSetting(settings, at, words.join("."))
   return [
     ...words.flatMap((_, index) => {
       const name = words.slice(0, index + 1).join(".")
-      const key = isOpen || own.includes(name) ? name : own.find((one) => plain(one) === plain(name))
+      const key = isOpen || own.includes(name) ? name : own.find((one) => normaliseName(one) === normaliseName(name))
       const isItem = index === 0 && /^\d+$/.test(name) && shapesAt(shape, at).some(({ items }) => items !== undefined)
-      return key !== undefined || isItem ? targets(words.slice(index + 1), [...at, key ?? name], definition) : []
+      return key !== undefined || isItem ? listTargets(words.slice(index + 1), [...at, key ?? name], definition) : []
     }),
     ...(found === undefined ? [] : [{ path: at, found }]),
   ]
 }
 
-const isOpenAt = (shape: Shape, at: Path): boolean =>
+const isOpenAt = (shape: SchemaShape, at: DataPath): boolean =>
   shapesAt(shape, at).some(({ additionalProperties }) => typeof additionalProperties === "object")
 
 /** The path of a text that has an error somewhere: the names of topics are kept whole, so that the message is about the rest. */
-function asFarAsKnown(words: readonly string[], at: Path, definition: Definition): Path {
+function splitUnknownPath(words: readonly string[], at: DataPath, definition: Definition): DataPath {
   const [first, ...rest] = words
   if (first === undefined) return at
-  if (!isOpenAt(definition.shape, at) || rest.length === 0) return asFarAsKnown(rest, [...at, first], definition)
+  if (!isOpenAt(definition.shape, at) || rest.length === 0) return splitUnknownPath(rest, [...at, first], definition)
   const names = words.map((_, index) => words.slice(0, index + 1).join("."))
   const name = names.findLast((one) => partAt(definition.config, [...at, one]) !== undefined) ?? names.at(-2) ?? first
-  return asFarAsKnown(words.slice(name.split(".").length), [...at, name], definition)
+  return splitUnknownPath(words.slice(name.split(".").length), [...at, name], definition)
 }

@@ -1,24 +1,24 @@
-import { dotted, type Path } from "../../support/problem.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { Override } from "./overrides.ts"
 import type { Profile } from "./profiles.ts"
 import type { NewerFeature, System } from "./system.ts"
 import { compareVersions } from "./versions.ts"
 
-export interface Lacking {
+export interface UnsupportedFeatures {
   /** The settings that were chosen and that the release does not have, each with the message. */
-  readonly refused: readonly { readonly path: Path; readonly says: string }[]
+  readonly refused: readonly { readonly path: DataPath; readonly says: string }[]
   /** Sets the budgets to 0 that nobody has chosen. */
   readonly without: readonly Override[]
 }
 
 /** What a configuration asks for although the release of its profile does not have it. */
-export function newerThan(
+export function findUnsupportedFeatures(
   { name, version }: Profile,
   { newerFeatures = [] }: System,
   config: unknown,
-  isChosen: (path: Path) => boolean,
-): Lacking {
+  isChosen: (path: DataPath) => boolean,
+): UnsupportedFeatures {
   const wanted = newerFeatures
     .flatMap((one) => forEachName(one, config))
     .filter((one) => compareVersions(version, one.since) < 0 && isWanted(one, partAt(config, one.path)))
@@ -26,9 +26,11 @@ export function newerThan(
   return {
     refused: wanted.filter(isRefused).map(({ path, since, what, see }) => ({
       path,
-      says: `${dotted(path)}: expected a profile from ${since} on, found ${name}: ${what} came with that release (${see})`,
+      says: `${formatPath(path)}: expected a profile from ${since} on, found ${name}: ${what} came with that release (${see})`,
     })),
-    without: wanted.filter((one) => !isRefused(one)).map(({ path }) => ({ text: `${dotted(path)}=0`, path, value: 0 })),
+    without: wanted
+      .filter((one) => !isRefused(one))
+      .map(({ path }) => ({ text: `${formatPath(path)}=0`, path, value: 0 })),
   }
 }
 

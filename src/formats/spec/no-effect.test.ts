@@ -2,13 +2,13 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 const idle = (notes: readonly string[]) => notes.filter((note) => note.startsWith("No effect"))
 
 function notes(model: string, config: string, ...sets: string[]) {
   const text = `model: ${model}\nabout: Keys.\nconfig: ${config}`
-  return idle(scenarioOf(parseText(text, "s.yaml"), systems, sets.map(parseOverride)).notes)
+  return idle(buildScenario(parseText(text, "s.yaml"), systems, sets.map(parseOverride)).notes)
 }
 
 test.each(["authenticationFailures", "failedLogCreations", "failedRenewals", "failedResignations", "failedEvents"])(

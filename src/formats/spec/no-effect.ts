@@ -1,8 +1,8 @@
 import { canSpend, type Model } from "../../engine/index.ts"
-import { dotted, type Path } from "../../support/problem.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
-import { unmetCondition } from "./conditions.ts"
+import { findUnmetCondition } from "./conditions.ts"
 import type { System } from "./system.ts"
 
 /** Names each budget and rule that a user has asked for, and that cannot change a run of this model. */
@@ -10,10 +10,10 @@ export function notesOnNoEffect(
   system: System,
   config: unknown,
   model: Model<object>,
-  isChosen: (path: Path) => boolean,
+  isChosen: (path: DataPath) => boolean,
 ): readonly string[] {
   const shape = shapeOf(system.config)
-  const chosenIn = (part: Path): Path[] =>
+  const chosenIn = (part: DataPath): DataPath[] =>
     keysAt(shape, part)
       .map((key) => [...part, key])
       .filter(isChosen)
@@ -22,19 +22,19 @@ export function notesOnNoEffect(
     .filter((path) => partAt(config, path) !== (shapesAt(shape, path)[0]?.default ?? false))
   const budgets = chosenIn(["budgets"]).filter((path) => Number(partAt(config, path)) > 0)
   const idle = [
-    ...rules.map((path) => ({ path, why: unmetCondition(system, config, path) })),
+    ...rules.map((path) => ({ path, why: findUnmetCondition(system, config, path) })),
     ...budgets.map((path) => ({
       path,
-      why: unspent(model, String(path.at(-1)), unmetCondition(system, config, path)),
+      why: explainUnspendable(model, String(path.at(-1)), findUnmetCondition(system, config, path)),
     })),
   ].filter(({ why }) => why !== undefined)
   return [...new Set(idle.map(({ why }) => why))].map(
-    (why) => `No effect ${why}: ${idle.flatMap((one) => (one.why === why ? [dotted(one.path)] : [])).join(", ")}`,
+    (why) => `No effect ${why}: ${idle.flatMap((one) => (one.why === why ? [formatPath(one.path)] : [])).join(", ")}`,
   )
 }
 
 /** Why no step can spend a budget. A model whose actions declare no budgets spends them in its own way. */
-function unspent(model: Model<object>, budget: string, unmet: string | undefined): string | undefined {
+function explainUnspendable(model: Model<object>, budget: string, unmet: string | undefined): string | undefined {
   if (canSpend(model, budget) || model.actions.every(({ spends }) => spends === undefined)) return unmet
   return unmet ?? "here, because no action of this model can spend it"
 }

@@ -2,10 +2,10 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 const read = (text: string, ...set: readonly string[]) =>
-  scenarioOf(parseText(`about: Mine\n${text}`, "mine.yaml"), systems, set.map(parseOverride))
+  buildScenario(parseText(`about: Mine\n${text}`, "mine.yaml"), systems, set.map(parseOverride))
 
 test.each([
   ["tiered storage", "config: { kafka: { topics: { orders: { remote.storage.enable: true } } } }"],

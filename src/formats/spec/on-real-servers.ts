@@ -27,10 +27,10 @@ export const onRealServersSchema = z
   ])
   .meta({ description: "For a bug in a current release: the result of running its trace on real servers." })
 
-export type OnRealServers = z.infer<typeof onRealServersSchema>
+export type RealServerResult = z.infer<typeof onRealServersSchema>
 
 /** One or two sentences for people. */
-export function realServersText(real: OnRealServers): string {
+export function formatRealServerResult(real: RealServerResult): string {
   switch (real.is) {
     case "reproduced":
       return `Reproduced on real servers of ${real.release}, by \`${real.by}\`.`

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { ruleChanges } from "../../commands/knockout/rule-change.ts"
+import { listRuleChanges } from "../../commands/knockout/rule-change.ts"
 import { committedVersion, type KraftCluster } from "../../model/kraft/index.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 /** A cold start saves the steps that settle a cluster. */
 const read = (model: string, text: string, ...set: readonly string[]) =>
-  scenarioOf(
+  buildScenario(
     parseText(`about: Mine\nmodel: ${model}\n${text}`, "mine.yaml"),
     systems,
     [...(model === "transactions" ? [] : ["start=cold"]), ...set].map(parseOverride),
@@ -17,7 +17,7 @@ const read = (model: string, text: string, ...set: readonly string[]) =>
 test.each(["kraft", "cluster"])("neither a profile, otherBudgets nor knockout gives %s transactions", (name) => {
   const { config, model, system } = read(name, "otherBudgets: 2\nconfig: { kafka: { profile: kafka-3.5 } }")
   expect(JSON.stringify([config, model.initial])).not.toMatch(/"transactions|__transaction|producerStarts|coordinators/)
-  expect(ruleChanges(system, config).filter(({ rule }) => rule.path[0] === "transactions")).toEqual([])
+  expect(listRuleChanges(system, config).filter(({ rule }) => rule.path[0] === "transactions")).toEqual([])
 })
 
 test.each(["kraft", "cluster", "transactions"])("Kafka's names work in the model %s", (model) => {

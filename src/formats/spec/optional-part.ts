@@ -1,9 +1,9 @@
-import type { Path } from "../../support/problem.ts"
+import type { DataPath } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { System } from "./system.ts"
 
 /** Whether a path leads into the optional part of a system, or to one of its budgets. */
-export const isOptional = ({ optionalPart }: System, [first, second]: Path): boolean =>
+export const isOptional = ({ optionalPart }: System, [first, second]: DataPath): boolean =>
   optionalPart !== undefined &&
   (first === optionalPart.key || (first === "budgets" && optionalPart.budgets.includes(String(second))))
 
@@ -12,5 +12,5 @@ export const hasOptionalPart = ({ optionalPart }: System, config: unknown): bool
   optionalPart !== undefined && partAt(config, [optionalPart.key]) !== undefined
 
 /** Whether a path belongs to a part that a configuration does not have. A value there would switch that part on. */
-export const isSwitchedOff = (system: System, config: unknown, path: Path): boolean =>
+export const isSwitchedOff = (system: System, config: unknown, path: DataPath): boolean =>
   isOptional(system, path) && !hasOptionalPart(system, config)

@@ -2,11 +2,11 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 function allowed(model: string, more: string, ...sets: string[]) {
   const text = `model: ${model}\nabout: Cuts.\nconfig: { budgets: { cuts: 3 } }\n${more}`
-  const { initial } = scenarioOf(parseText(text, "s.yaml"), systems, sets.map(parseOverride)).model
+  const { initial } = buildScenario(parseText(text, "s.yaml"), systems, sets.map(parseOverride)).model
   return Object.fromEntries(Object.entries((initial as { budgets: object }).budgets).filter(([, left]) => left > 0))
 }
 

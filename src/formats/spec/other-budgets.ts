@@ -1,4 +1,4 @@
-import { dotted } from "../../support/problem.ts"
+import { formatPath } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
@@ -17,5 +17,5 @@ export function otherBudgets({ data }: SpecDocument, system: System, times: numb
         ? hasOptionalPart(system, partAt(data, ["config"]))
         : shapesAt(shape, path).some((one) => Number(one.default ?? 0) !== times),
     )
-    .map((path) => ({ text: `${dotted(path)}=${times}`, path, value: times }))
+    .map((path) => ({ text: `${formatPath(path)}=${times}`, path, value: times }))
 }

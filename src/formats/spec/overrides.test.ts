@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import type { ClusterConfig } from "../../model/zk-mode/config.ts"
-import { override, parseOverride } from "./overrides.ts"
+import { applyOverrides, parseOverride } from "./overrides.ts"
 import type { System } from "./system.ts"
 
 const cluster = systems.find(({ name }) => name === "cluster") as System
 
 const overridden = (...texts: readonly string[]) =>
-  override(cluster, cluster.config.parse({}), texts.map(parseOverride)) as ClusterConfig
+  applyOverrides(cluster, cluster.config.parse({}), texts.map(parseOverride)) as ClusterConfig
 
 test("a path may lead through an entry that is not there yet, such as a new topic", () => {
   const { kafka } = overridden("kafka.topics.new.partitions=2", "kafka.topics.new.replicationFactor=2")

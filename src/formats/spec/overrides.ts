@@ -1,17 +1,17 @@
 import { QuorateError } from "../../support/errors.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { dotted, type Path } from "../../support/problem.ts"
-import { keysAt, type Shape, shapeOf, shapesAt } from "../../support/shape.ts"
-import { type Checked, check, type KeyHint, partAt } from "../../support/validate.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
+import { keysAt, type SchemaShape, shapeOf, shapesAt } from "../../support/shape.ts"
+import { type KeyHint, partAt, type ValidationResult, validateData } from "../../support/validate.ts"
 import { parseText } from "../../support/yaml/document.ts"
-import { hintsFor } from "./known-settings.ts"
+import { newKeyHints } from "./known-settings.ts"
 import { plainConfig } from "./plain-config.ts"
 import type { System } from "./system.ts"
 
 /** One `--set path.to.key=value`. */
 export interface Override {
   readonly text: string
-  readonly path: Path
+  readonly path: DataPath
   readonly value: unknown
 }
 
@@ -43,14 +43,14 @@ export function parseOverride(text: string): Override {
 }
 
 /** The same of several, from the paths and their values. */
-export const overridesOf = (values: Readonly<Record<string, string>>): readonly Override[] =>
+export const parseOverrides = (values: Readonly<Record<string, string>>): readonly Override[] =>
   Object.entries(values).map(([path, value]) => parseOverride(`${path}=${value}`))
 
 /**
  * The configuration with the overrides applied in order, checked by the same definition as a file. What is `forgotten`, by
  * path, is the default again, unless an override sets it.
  */
-export function override(
+export function applyOverrides(
   system: System,
   config: unknown,
   overrides: readonly Override[],
@@ -60,28 +60,31 @@ export function override(
   const shape = shapeOf(system.config)
   const data = structuredClone(config)
   for (const id of forgotten) removeAt(data, id.split("."))
-  const hints = hintsFor(shape, system)
+  const hints = newKeyHints(shape, system)
   for (const one of overrides) set(data, one, shape, hints)
-  const checked: Checked<unknown> = check(plainConfig(system.config), data)
+  const checked: ValidationResult<unknown> = validateData(plainConfig(system.config), data)
   if (checked.ok) return checked.value
   throw new QuorateError(
     "BAD_SPEC",
     checked.mistakes
-      .map(({ path, says }) => `--set ${cause(path, overrides)}: ${dotted(path)}: ${says}${severalIn(path, overrides)}`)
+      .map(
+        ({ path, says }) =>
+          `--set ${findCause(path, overrides)}: ${formatPath(path)}: ${says}${hintAtSeveralSettings(path, overrides)}`,
+      )
       .join("\n"),
   )
 }
 
-function set(data: unknown, { text, path, value }: Override, shape: Shape, hints: KeyHint): void {
-  begin(data, path, shape)
+function set(data: unknown, { text, path, value }: Override, shape: SchemaShape, hints: KeyHint): void {
+  createParents(data, path, shape)
   const depth = path.findIndex((_, index) => !isThere(data, path.slice(0, index + 1), shape))
-  if (depth >= 0) throw unknown(data, path.slice(0, depth + 1), text, shape, hints)
+  if (depth >= 0) throw unknownKeyError(data, path.slice(0, depth + 1), text, shape, hints)
   const parent = partAt(data, path.slice(0, -1))
   if (typeof parent === "object" && parent !== null) Object.assign(parent, { [String(path.at(-1))]: value })
 }
 
 /** Puts an empty entry where a path leads through one that is not there and may be, such as a new topic. */
-function begin(data: unknown, path: Path, shape: Shape): void {
+function createParents(data: unknown, path: DataPath, shape: SchemaShape): void {
   for (let end = 1; end < path.length; end += 1) {
     const above = partAt(data, path.slice(0, end - 1))
     const isMap = typeof above === "object" && above !== null && !Array.isArray(above)
@@ -93,38 +96,44 @@ function begin(data: unknown, path: Path, shape: Shape): void {
 }
 
 /** Removes the value at a path, if it is there. */
-export function removeAt(data: unknown, path: Path): void {
+export function removeAt(data: unknown, path: DataPath): void {
   const parent = partAt(data, path.slice(0, -1))
   if (typeof parent === "object" && parent !== null) Reflect.deleteProperty(parent, String(path.at(-1)))
 }
 
 /** What is there already, or the last name of a path that the definition knows or leaves open. */
-function isThere(data: unknown, path: Path, shape: Shape): boolean {
+function isThere(data: unknown, path: DataPath, shape: SchemaShape): boolean {
   if (partAt(data, path) !== undefined) return true
   const parent = partAt(data, path.slice(0, -1))
   const isMap = typeof parent === "object" && parent !== null && !Array.isArray(parent)
   return isMap && path.at(-1) !== "__proto__" && shapesAt(shape, path).length > 0
 }
 
-function unknown(data: unknown, path: Path, text: string, shape: Shape, hints: KeyHint): QuorateError {
+function unknownKeyError(
+  data: unknown,
+  path: DataPath,
+  text: string,
+  shape: SchemaShape,
+  hints: KeyHint,
+): QuorateError {
   const above = path.slice(0, -1)
   const key = String(path.at(-1))
   const there = partAt(data, above)
   const names = Object.keys(typeof there === "object" && there !== null ? there : {})
-  const where = above.length === 0 ? "" : ` in ${dotted(above)}`
+  const where = above.length === 0 ? "" : ` in ${formatPath(above)}`
   const hint = hints(path)
-  const meant = hint === undefined ? suggestion(key, new Set([...keysAt(shape, above), ...names])) : `; ${hint}`
+  const meant = hint === undefined ? formatSuggestion(key, new Set([...keysAt(shape, above), ...names])) : `; ${hint}`
   return new QuorateError("BAD_SPEC", `--set ${text}: expected a known key${where}, found ${key}${meant}`)
 }
 
 /** A value that has another setting in it: `a.b=1,c.d=2`. */
-function severalIn(path: Path, overrides: readonly Override[]): string {
-  const { value } = overrides.find((one) => dotted(one.path) === dotted(path)) ?? {}
+function hintAtSeveralSettings(path: DataPath, overrides: readonly Override[]): string {
+  const { value } = overrides.find((one) => formatPath(one.path) === formatPath(path)) ?? {}
   return typeof value === "string" && /[, ][\w.-]+=/.test(value) ? "; write --set before each setting" : ""
 }
 
 /** The override that an error comes from, or all of them where it cannot be traced to one. */
-function cause(path: Path, overrides: readonly Override[]): string {
+function findCause(path: DataPath, overrides: readonly Override[]): string {
   const touching = overrides.filter((one) =>
     one.path.every((key, index) => index >= path.length || String(path[index]) === key),
   )

@@ -1,18 +1,18 @@
 import * as z from "zod"
 import { isRecord } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { dotted, type Path } from "../../support/problem.ts"
+import { type DataPath, formatPath } from "../../support/problem.ts"
 import { shapeOf } from "../../support/shape.ts"
-import { mistakesIn, partAt } from "../../support/validate.ts"
-import { documentOf } from "../../support/yaml/document.ts"
-import { asMeant } from "./as-meant.ts"
-import { choicesOf, profileIn, profilePath } from "./configuration.ts"
-import { hintsFor } from "./known-settings.ts"
-import { newerThan } from "./newer-features.ts"
+import { describeIssues, partAt } from "../../support/validate.ts"
+import { createDocument } from "../../support/yaml/document.ts"
+import { normaliseDocument } from "./as-meant.ts"
+import { listProfileOverrides, profileIn, profilePath } from "./configuration.ts"
+import { newKeyHints } from "./known-settings.ts"
+import { findUnsupportedFeatures } from "./newer-features.ts"
 import { isSwitchedOff } from "./optional-part.ts"
 import { otherBudgets } from "./other-budgets.ts"
 import { plainSchemas } from "./plain-config.ts"
-import { profileFor } from "./profiles.ts"
+import { resolveProfile } from "./profiles.ts"
 import type { System } from "./system.ts"
 
 /**
@@ -28,7 +28,7 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
     base.init(instance, definition)
     const { parse } = instance._zod
     instance._zod.parse = (payload, context) => {
-      payload.value = meantConfig(system, payload.value)
+      payload.value = normaliseConfig(system, payload.value)
       payload.value = withOtherBudgets(system, withProfile(payload, system, systems))
       return parse(payload, context)
     }
@@ -39,15 +39,15 @@ export function profiledConfig<Schema extends z.ZodType>(schema: Schema, systems
   return profiled as Schema
 }
 
-function meantConfig({ name, config: schema, knownSettings = [] }: System, config: unknown): unknown {
+function normaliseConfig({ name, config: schema, knownSettings = [] }: System, config: unknown): unknown {
   const shape = { type: "object", properties: { config: shapeOf(schema) } }
-  return partAt(asMeant(documentOf({ config }, name), shape, knownSettings).data, ["config"])
+  return partAt(normaliseDocument(createDocument({ config }, name), shape, knownSettings).data, ["config"])
 }
 
 function withOtherBudgets(system: System, written: unknown): unknown {
   if (!isRecord(written) || typeof written.otherBudgets !== "number") return written
   const { otherBudgets: times, ...config } = written
-  return otherBudgets(documentOf({ config }, system.name), system, times).reduce<unknown>(
+  return otherBudgets(createDocument({ config }, system.name), system, times).reduce<unknown>(
     (data, { path, value }) => withValue(data, path, value),
     config,
   )
@@ -59,8 +59,12 @@ function rewordErrors(schema: z.ZodType, system: System): void {
     const result = z.safeParse(schema, data, context)
     if (result.success) return result
     const shape = shapeOf(system.config)
-    const mistakes = mistakesIn(result.error, { shape, data: meantConfig(system, data), hint: hintsFor(shape, system) })
-    result.error.message = mistakes.map(({ path, says }) => `${dotted(["config", ...path])}: ${says}`).join("\n")
+    const issues = describeIssues(result.error, {
+      shape,
+      data: normaliseConfig(system, data),
+      hint: newKeyHints(shape, system),
+    })
+    result.error.message = issues.map(({ path, says }) => `${formatPath(["config", ...path])}: ${says}`).join("\n")
     return result
   }
   schema.safeParse = safeParse
@@ -81,25 +85,30 @@ function withProfile(
   const at = profilePath(system)
   const name = profileIn(system, written)
   if (at === undefined || name === null) return written
-  const refuse = (path: Path, message: string): void => {
+  const refuse = (path: DataPath, message: string): void => {
     issues.push({ code: "custom", path: [...path], message, input: partAt(written, path) })
   }
-  const named = profileFor(packageRoot, name, system, systems)
+  const named = resolveProfile(packageRoot, name, system, systems)
   if (typeof named === "string") {
     refuse(at, named)
     return written
   }
   const { profile } = named
-  const isChosen = (path: Path): boolean => partAt(written, path) !== undefined
-  const { refused, without } = newerThan(profile, system, system.config.safeParse(written).data ?? written, isChosen)
+  const isChosen = (path: DataPath): boolean => partAt(written, path) !== undefined
+  const { refused, without } = findUnsupportedFeatures(
+    profile,
+    system,
+    system.config.safeParse(written).data ?? written,
+    isChosen,
+  )
   for (const { path, says } of refused) refuse(path, says)
-  return [...choicesOf(profile), ...without]
+  return [...listProfileOverrides(profile), ...without]
     .filter(({ path }) => !isChosen(path) && !isSwitchedOff(system, written, path))
     .reduce((data, { path, value }) => withValue(data, path, value), withValue(written, at, profile.name))
 }
 
 /** A copy with a value at a path. A part of the wrong type stays, so that the schema reports it. */
-export function withValue(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
+export function withValue(data: unknown, [key, ...rest]: DataPath, value: unknown): unknown {
   if (key === undefined) return value
   if (data !== undefined && (typeof data !== "object" || data === null || Array.isArray(data))) return data
   return { ...data, [key]: withValue(partAt(data, [key]), rest, value) }

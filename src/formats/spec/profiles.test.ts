@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { toySystems } from "../../../test/toy-systems.ts"
 import { parseText } from "../../support/yaml/document.ts"
-import { traceFrom } from "../trace/read.ts"
+import { buildTrace } from "../trace/read.ts"
 import { parseOverride } from "./overrides.ts"
 import { readProfiles } from "./profiles.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 const profile = (version: string, about = "A lamp."): string =>
   `name: lamp-${version.slice(0, 3)}\nsystem: lamp\nversion: ${version}\nabout: ${about}\n`
@@ -35,7 +35,7 @@ describe("a scenario that names a version", () => {
   const root = rootWith()
   const read = (config: string, ...sets: readonly string[]): unknown => {
     const document = parseText(`model: lamp\nabout: x\nconfig: ${config}\n`, "s.yaml")
-    return scenarioOf(document, toySystems, sets.map(parseOverride), root).config
+    return buildScenario(document, toySystems, sets.map(parseOverride), root).config
   }
   const lamp = { profile: "lamp-1.0", repair: "off", bulb: "plastic", breaks: 1 }
 
@@ -77,7 +77,7 @@ test("a trace keeps the rules that it was found with, unless another version is 
   const trace =
     "model: lamp\nproperty: it-shines-again\nconfig: { profile: lamp-1.0, repair: off, bulb: glass, breaks: 1 }\nsteps: []\n"
   const config = (...sets: readonly string[]): unknown =>
-    traceFrom(parseText(trace, "t.yaml"), toySystems, sets.map(parseOverride), rootWith()).config
+    buildTrace(parseText(trace, "t.yaml"), toySystems, sets.map(parseOverride), rootWith()).config
   const lamp = { profile: "lamp-1.0", repair: "off", bulb: "glass", breaks: 1 }
   expect(config()).toEqual(lamp)
   expect(config("profile=lamp-2.0")).toEqual({ ...lamp, profile: "lamp-2.0", repair: "on" })

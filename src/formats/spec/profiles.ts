@@ -1,16 +1,16 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as z from "zod"
-import { list, nearest, suggestion } from "../../support/nearest.ts"
-import { type Problem, refusal } from "../../support/problem.ts"
+import { findNearest, formatSuggestion, joinTruncated } from "../../support/nearest.ts"
+import { type InputProblem, inputError } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { profileChoices } from "./choices.ts"
-import { formerAt, type Histories, readHistories } from "./history.ts"
-import { releaseNamed } from "./release-names.ts"
-import type { Former } from "./rules.ts"
+import { type ChoiceHistories, findFormerBehaviour, readHistories } from "./history.ts"
+import { parseReleaseName } from "./release-names.ts"
+import type { FormerBehaviour } from "./rules.ts"
 import type { System } from "./system.ts"
-import { compareVersions, versionText } from "./versions.ts"
+import { compareVersions, versionSchema } from "./versions.ts"
 
 const systemName = z.string().min(1)
 
@@ -20,7 +20,7 @@ export const profileSchema = z.strictObject({
   system: z.union([systemName, z.array(systemName).min(1)]).meta({
     description: "The system that it is a version of: a name that `quorate list` shows. Or a list of several.",
   }),
-  version: versionText.meta({ description: "The release that was read." }),
+  version: versionSchema.meta({ description: "The release that was read." }),
   about: z
     .string()
     .min(1)
@@ -31,7 +31,7 @@ export const profileSchema = z.strictObject({
 export interface Profile extends Omit<z.infer<typeof profileSchema>, "system"> {
   readonly system: string
   /** By choice, in the order of the configuration: what the version did differently, and what ended that. */
-  readonly choices: Readonly<Record<string, Omit<Former, "from">>>
+  readonly choices: Readonly<Record<string, Omit<FormerBehaviour, "from">>>
 }
 
 const folder = "spec/profiles"
@@ -40,7 +40,7 @@ const folder = "spec/profiles"
 let collator: Intl.Collator | undefined
 
 /** The names of the profiles of a package, from the oldest version on. */
-export function profileNames(root: string): readonly string[] {
+export function listProfileNames(root: string): readonly string[] {
   const all = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : []
   collator ??= new Intl.Collator("en", { numeric: true })
   return all
@@ -51,12 +51,12 @@ export function profileNames(root: string): readonly string[] {
 
 /** All profiles of a package, or those of one system. Fails with BAD_SPEC where a profile or a history is wrong. */
 export function readProfiles(root: string, systems: readonly System[], of?: System): readonly Profile[] {
-  const all = profileNames(root).flatMap((name) => readProfile(root, name, systems))
+  const all = listProfileNames(root).flatMap((name) => readProfile(root, name, systems))
   return of === undefined ? all : all.filter(({ system }) => system === of.name)
 }
 
 /** A profile that a configuration names, with a note if the profile is of another release than the one given. */
-export interface Named {
+export interface ResolvedProfile {
   readonly profile: Profile
   readonly note?: string
 }
@@ -65,24 +65,30 @@ export interface Named {
  * The profile that a text means to a system: one by its name, or by a release such as `2.8`, which behaves as the last
  * profile at or before it. Returns an error message if there is none.
  */
-export function profileFor(root: string, given: string, system: System, systems: readonly System[]): Named | string {
-  const named = profileNames(root).includes(given) ? readProfile(root, given, systems) : []
+export function resolveProfile(
+  root: string,
+  given: string,
+  system: System,
+  systems: readonly System[],
+): ResolvedProfile | string {
+  const named = listProfileNames(root).includes(given) ? readProfile(root, given, systems) : []
   const own = named.find((profile) => profile.system === system.name)
   if (own !== undefined) return { profile: own }
   const all = readProfiles(root, systems, system)
-  const { product = "", version, note } = releaseNamed(given) ?? {}
+  const { product = "", version, note } = parseReleaseName(given) ?? {}
   const ofSystem = all[0]?.name.slice(0, all[0].name.lastIndexOf("-"))
   const isOther = product !== "" && ofSystem !== product
   if (named[0] !== undefined && (isOther || version === undefined))
     return `expected a profile of ${system.name}, found ${given}, which is one of ${named[0].system}`
   if (version === undefined || ofSystem === undefined)
-    return unknownProfile(
+    return describeUnknownProfile(
       given,
       all.map(({ name }) => name),
     )
   if (isOther) return `expected a release of ${ofSystem}, found ${given}`
   const exact = all.find(({ name }) => name === `${ofSystem}-${version}`)
-  const found = exact === undefined ? atRelease(version, note ? version : given, all, system) : { profile: exact }
+  const found =
+    exact === undefined ? findProfileAtRelease(version, note ? version : given, all, system) : { profile: exact }
   if (note === undefined) return found
   return typeof found === "string"
     ? `${found}. ${note}`
@@ -90,7 +96,12 @@ export function profileFor(root: string, given: string, system: System, systems:
 }
 
 /** The last profile at or before a release, if the release is one of the system. */
-function atRelease(version: string, given: string, all: readonly Profile[], system: System): Named | string {
+function findProfileAtRelease(
+  version: string,
+  given: string,
+  all: readonly Profile[],
+  system: System,
+): ResolvedProfile | string {
   const { startsWith, endsWith } = system
   if (endsWith !== undefined && compareVersions(version, endsWith.version) >= 0)
     return `expected a release before ${endsWith.version}, found ${given}: ${endsWith.because}. The newest profile is ${all.at(-1)?.name}`
@@ -104,10 +115,10 @@ function atRelease(version: string, given: string, all: readonly Profile[], syst
 }
 
 /** The message for a name that no profile has: the nearest name, and all valid ones. */
-export function unknownProfile(name: string, valid: readonly string[]): string {
-  const meant = nearest(name, valid)
+export function describeUnknownProfile(name: string, valid: readonly string[]): string {
+  const meant = findNearest(name, valid)
   const near = meant === undefined ? "" : `; did you mean ${meant}?`
-  const all = valid.length === 0 ? "; there are none" : `${near === "" ? ";" : ""} valid: ${list(valid)}`
+  const all = valid.length === 0 ? "; there are none" : `${near === "" ? ";" : ""} valid: ${joinTruncated(valid)}`
   return `expected a known profile, found ${name}${near}${all}`
 }
 
@@ -116,8 +127,8 @@ function readProfile(root: string, name: string, systems: readonly System[]): re
   const document = readDocument(join(root, folder, `${name}.yaml`))
   const profile = checkDocument(document, profileSchema)
   const names = [profile.system].flat()
-  const problems = [...wrongName(document, profile.name, name), ...wrongSystems(document, names, systems)]
-  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  const problems = [...checkName(document, profile.name, name), ...checkSystems(document, names, systems)]
+  if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
   const histories = readHistories(root, systems)
   return systems
     .filter((system) => names.includes(system.name))
@@ -125,31 +136,31 @@ function readProfile(root: string, name: string, systems: readonly System[]): re
 }
 
 /** What a system did differently in a version. */
-const choicesAt = (version: string, system: System, histories: Histories): Profile["choices"] =>
+const choicesAt = (version: string, system: System, histories: ChoiceHistories): Profile["choices"] =>
   Object.fromEntries(
     profileChoices(system).flatMap(({ id }) => {
-      const former = formerAt(histories.get(id) ?? [], version)
+      const former = findFormerBehaviour(histories.get(id) ?? [], version)
       if (former === undefined) return []
       const { from: _, ...rest } = former
       return [[id, rest] as const]
     }),
   )
 
-function wrongName(document: SpecDocument, name: string, file: string): readonly Problem[] {
+function checkName(document: SpecDocument, name: string, file: string): readonly InputProblem[] {
   if (name === file) return []
   return [{ ...document.place(["name"]), says: `name: expected ${file}, like the name of the file, found ${name}` }]
 }
 
-function wrongSystems(
+function checkSystems(
   document: SpecDocument,
   names: readonly string[],
   systems: readonly System[],
-): readonly Problem[] {
+): readonly InputProblem[] {
   const versioned = systems.filter(({ profileAt }) => profileAt !== undefined).map((system) => system.name)
   return names
     .filter((name) => !versioned.includes(name))
     .map((name) => ({
       ...document.place(["system"]),
-      says: `system: expected a system with versions, found ${name}${suggestion(name, versioned)}`,
+      says: `system: expected a system with versions, found ${name}${formatSuggestion(name, versioned)}`,
     }))
 }

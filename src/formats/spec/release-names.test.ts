@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { releaseNamed } from "./release-names.ts"
+import { parseReleaseName } from "./release-names.ts"
 
 test.each([
   ["3.6", "7.6.1", "7.6.1-ccs", "CP 7.6", "confluentinc/cp-kafka:7.6.1.arm64", "confluent-community-7.6.1.tar.gz"],
@@ -13,11 +13,11 @@ test.each([
   ["3.8.4", "apache-zookeeper-3.8.4-bin.tar.gz", "zookeeper:3.8.4-jre-17", "3.8.4-9316c2a"],
 ])("%s can be written as %s, with a note", (version, ...spellings) => {
   for (const text of spellings)
-    expect(releaseNamed(text), text).toMatchObject({ version, note: expect.stringContaining(version) })
+    expect(parseReleaseName(text), text).toMatchObject({ version, note: expect.stringContaining(version) })
 })
 
 test.each(["3.9", "v3.9", "Apache Kafka 3.9", "kafka-3.9.x"])("%s needs no note", (text) => {
-  expect(releaseNamed(text)).toEqual({ product: /kafka/i.test(text) ? "kafka" : undefined, version: "3.9" })
+  expect(parseReleaseName(text)).toEqual({ product: /kafka/i.test(text) ? "kafka" : undefined, version: "3.9" })
 })
 
 test.each([
@@ -25,4 +25,4 @@ test.each([
   "redpandadata/redpanda:v23.1.1",
   "confluentinc/cp-zookeeper:7.6.1",
   "spring-kafka-3.1.0",
-])("%s names no Apache release", (text) => expect(releaseNamed(text)).toBeUndefined())
+])("%s names no Apache release", (text) => expect(parseReleaseName(text)).toBeUndefined())

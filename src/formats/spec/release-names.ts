@@ -1,4 +1,4 @@
-import { imageIn, kafkaOfConfluent, releaseIn } from "./images.ts"
+import { findImageRelease, kafkaOfConfluent, parseImage } from "./images.ts"
 
 /** The Apache release that a version string means. */
 export interface NamedRelease {
@@ -18,12 +18,12 @@ const productWords =
   /^(|apache|kafka|clients|streams|zookeeper|zk|amazon|aws|msk|cp|confluent|platform|community|oss|server|version)$/
 
 /** Reads a version as Apache, Confluent Platform, Amazon MSK, image tags and archive names spell it. */
-export function releaseNamed(given: string): NamedRelease | undefined {
+export function parseReleaseName(given: string): NamedRelease | undefined {
   const text = given.trim().toLowerCase()
   if (text.length > 300) return undefined
   const [, word, number] = plain.exec(text) ?? []
   const name = text.split(/[/\\]/).at(-1) ?? ""
-  const found = (/:\S/.test(name) ? ofImage(text) : undefined) ?? ofPackage(name)
+  const found = (/:\S/.test(name) ? parseImageRelease(text) : undefined) ?? parsePackageRelease(name)
   if (number !== undefined && (found === undefined || (found.version === number && word !== "msk")))
     return { product: word === "zk" ? "zookeeper" : word, version: number }
   if (found === undefined) return undefined
@@ -35,19 +35,19 @@ export function releaseNamed(given: string): NamedRelease | undefined {
   return { product, version, note }
 }
 
-interface Found extends NamedRelease {
+interface ParsedRelease extends NamedRelease {
   readonly isConfluent: boolean
 }
 
-function ofImage(text: string): Found | undefined {
-  const { kind, family } = imageIn(text)
-  const version = releaseIn(text)
+function parseImageRelease(text: string): ParsedRelease | undefined {
+  const { kind, family } = parseImage(text)
+  const version = findImageRelease(text)
   if (version === undefined) return undefined
   const isConfluent = family === "confluent" || family === "local"
   return { product: kind === "zookeeper" ? kind : "kafka", version, isConfluent }
 }
 
-function ofPackage(name: string): Found | undefined {
+function parsePackageRelease(name: string): ParsedRelease | undefined {
   // Strimzi's tags begin with its own version.
   const [, prefix = "", number, suffix = ""] =
     packaged.exec(name.replace(/^[\w.]+-(?=kafka-\d)(?<=\d-|latest-)/, "")) ?? []

@@ -5,7 +5,7 @@ import { parseText } from "../../support/yaml/document.ts"
 import { profileIn } from "./configuration.ts"
 import { parseOverride } from "./overrides.ts"
 import { readProfiles } from "./profiles.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 import { compareVersions } from "./versions.ts"
 
 describe("the profiles of this package", () => {
@@ -54,7 +54,7 @@ describe("the profiles of this package", () => {
 
 describe("a release", () => {
   const configured = (model: string, profile: string) =>
-    scenarioOf(
+    buildScenario(
       parseText(
         `model: ${model}\nabout: x\nconfig: { ${model === "zookeeper" ? model : "kafka"}: { profile: ${profile} } }`,
         "s.yaml",
@@ -108,7 +108,7 @@ describe("a release", () => {
 
 describe("a release that lacks something", () => {
   const configured = (config: string, ...sets: readonly string[]) =>
-    scenarioOf(parseText(`model: cluster\nabout: x\nconfig: ${config}`, "s.yaml"), systems, sets.map(parseOverride))
+    buildScenario(parseText(`model: cluster\nabout: x\nconfig: ${config}`, "s.yaml"), systems, sets.map(parseOverride))
 
   test.each([
     [
@@ -134,7 +134,7 @@ describe("a release that lacks something", () => {
   test("has none of it by default", () => {
     const budgets = (profile: string) => {
       const document = parseText(`model: kraft\nabout: x\nconfig: { kafka: { profile: ${profile} } }`, "s.yaml")
-      return (scenarioOf(document, systems).config as { budgets: Record<string, number> }).budgets
+      return (buildScenario(document, systems).config as { budgets: Record<string, number> }).budgets
     }
     expect([budgets("3.8").voterChanges, budgets("3.9").voterChanges]).toEqual([0, 1])
   })

@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from "node:fs"
 import { join, relative } from "node:path"
 import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
-import { refusal } from "../../support/problem.ts"
+import { inputError } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
-import { versionText } from "./versions.ts"
+import { versionSchema } from "./versions.ts"
 
 const code = z.strictObject({
   repo: z.string().regex(/^[\w.-]+\/[\w.-]+$/, "owner/name of a repository"),
@@ -22,17 +22,17 @@ const text = z.strictObject({
 /** Where something can be read: code at a commit, or a document. */
 export const sourceSchema = z.union([code, text])
 
-const backports = z.array(versionText).min(1).optional().meta({
+const backports = z.array(versionSchema).min(1).optional().meta({
   description: "The first release with the same change in each line before that of `until`.",
 })
 
 /** What a version did differently: which value of the choice, and from which release until which. */
 const formerSchema = z.strictObject({
   is: z.string().min(1).meta({ description: "The value of the choice." }),
-  from: versionText
+  from: versionSchema
     .optional()
     .meta({ description: "The first release that did this; left out if the oldest version did." }),
-  until: versionText.optional().meta({
+  until: versionSchema.optional().meta({
     description:
       "The first release that does it differently; left out if there is none. If a line changed in the middle, this is the first release of the next line, unless a profile names a later release of that line.",
   }),
@@ -40,7 +40,7 @@ const formerSchema = z.strictObject({
   see: z.string().min(1).meta({ description: "The issue, proposal or commit that changed it." }),
 })
 
-export type Former = z.infer<typeof formerSchema>
+export type FormerBehaviour = z.infer<typeof formerSchema>
 
 /** A bug or incident of real clusters that the model cannot show, because it simplifies the rule. */
 const hiddenSchema = z.strictObject({
@@ -52,8 +52,10 @@ const hiddenSchema = z.strictObject({
     )
     .meta({ description: "The issue, proposal or page that reports it." }),
   says: z.string().min(1).meta({ description: "What happens there, in one sentence." }),
-  from: versionText.optional().meta({ description: "The first release that does this; left out if the oldest does." }),
-  until: versionText
+  from: versionSchema
+    .optional()
+    .meta({ description: "The first release that does this; left out if the oldest does." }),
+  until: versionSchema
     .optional()
     .meta({ description: "The first x.y.0 release without this behaviour; left out if all have it." }),
   backports,
@@ -63,7 +65,7 @@ const hiddenSchema = z.strictObject({
   }),
 })
 
-export type Hidden = z.infer<typeof hiddenSchema>
+export type HiddenBug = z.infer<typeof hiddenSchema>
 
 /** Stands for the list where a search found no report. */
 const noneFound = "none found"
@@ -134,21 +136,21 @@ export const rulesSchema = z.array(ruleSchema).min(1)
 
 export type RuleSource = z.infer<typeof sourceSchema>
 
-export interface Rule extends z.infer<typeof ruleSchema> {
+export interface SpecRule extends z.infer<typeof ruleSchema> {
   /** The file that it stands in, below the folder of rules. */
   readonly file: string
 }
 
 /** The published bugs and reports that a rule hides. */
-export const hiddenBy = ({ hides = noneFound }: Pick<Rule, "hides">): readonly Hidden[] =>
+export const hiddenBy = ({ hides = noneFound }: Pick<SpecRule, "hides">): readonly HiddenBug[] =>
   hides === noneFound ? [] : hides
 
 /** All rules of a folder and the folders in it, in the order of files and lines; ids are unique. */
-export const readRules = (folder: string): readonly Rule[] => readRulesWithPlaces(folder).map(({ rule }) => rule)
+export const readRules = (folder: string): readonly SpecRule[] => readRulesWithPlaces(folder).map(({ rule }) => rule)
 
 /** A rule, and where it stands. */
 export interface PlacedRule {
-  readonly rule: Rule
+  readonly rule: SpecRule
   readonly document: SpecDocument
   /** Its place in the list of its document. */
   readonly index: number
@@ -163,7 +165,7 @@ export function readRulesWithPlaces(folder: string): readonly PlacedRule[] {
     for (const [index, rule] of checkDocument(document, rulesSchema).entries()) {
       const other = rules.get(rule.id)?.rule
       const says = `expected each id once, found ${rule.id} again (it is in ${other?.file} too)`
-      if (other !== undefined) throw refusal("BAD_SPEC", path, [{ ...document.place([index, "id"]), says }])
+      if (other !== undefined) throw inputError("BAD_SPEC", path, [{ ...document.place([index, "id"]), says }])
       rules.set(rule.id, { rule: { ...rule, file }, document, index })
     }
   }

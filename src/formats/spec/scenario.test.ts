@@ -3,10 +3,10 @@ import { toySystems } from "../../../test/toy-systems.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "./overrides.ts"
-import { scenarioOf } from "./scenario.ts"
+import { buildScenario } from "./scenario.ts"
 
 const read = (text: string, ...sets: readonly string[]) =>
-  scenarioOf(parseText(text, "s.yaml"), toySystems, sets.map(parseOverride))
+  buildScenario(parseText(text, "s.yaml"), toySystems, sets.map(parseOverride))
 
 function refused(text: string, ...sets: readonly string[]): readonly string[] {
   try {

@@ -1,27 +1,27 @@
 import type * as z from "zod"
 import { type Model, type Property, propertiesNamed } from "../../engine/index.ts"
 import { type ErrorCode, QuorateError } from "../../support/errors.ts"
-import { knownOptions } from "../../support/known-options.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { checkOptionNames } from "../../support/known-options.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { type Problem, refusal } from "../../support/problem.ts"
-import { type Shape, shapeOf } from "../../support/shape.ts"
+import { type InputProblem, inputError } from "../../support/problem.ts"
+import { type SchemaShape, shapeOf } from "../../support/shape.ts"
 import { checkDocument, partAt } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { type AllowedLosses, checkAllowedLosses } from "./allowed-losses.ts"
-import { asMeant } from "./as-meant.ts"
-import { type Chosen, chosenIn } from "./chosen.ts"
+import { normaliseDocument } from "./as-meant.ts"
+import { findUserChoices, type UserChoices } from "./chosen.ts"
 import { notesOnUnreleased, readConfiguration } from "./configuration.ts"
-import { correctionsOf, guaranteedDespite, isSetBy, type KnownDefect, readKnownDefects } from "./known-defects.ts"
-import { hintsFor } from "./known-settings.ts"
+import { collectFixes, isSetBy, type KnownBug, listGuaranteedProperties, readKnownBugs } from "./known-defects.ts"
+import { newKeyHints } from "./known-settings.ts"
 import { customModelPrefix, withOrigin } from "./model-origin.ts"
 import { notesOnNoEffect } from "./no-effect.ts"
 import { otherBudgets } from "./other-budgets.ts"
-import { type Override, override } from "./overrides.ts"
+import { applyOverrides, type Override } from "./overrides.ts"
 import { type runSchema, scenarioSchema } from "./scenario-schema.ts"
 import { propertiesByName, type System } from "./system.ts"
 import { readTracesMaySet } from "./traces-may-set.ts"
-import { hasEffectElsewhere, readVariations, settingsOf, type Variations } from "./variations.ts"
+import { hasEffectElsewhere, readVariations, toOverrides, type Variations } from "./variations.ts"
 
 export type RunSettings = z.infer<typeof runSchema>
 
@@ -43,11 +43,11 @@ export interface Scenario {
   readonly variations: Variations
   /** The settings for which a stored trace may use its own value. */
   readonly tracesMaySet?: readonly string[]
-  readonly knownDefects: readonly KnownDefect[]
+  readonly knownDefects: readonly KnownBug[]
   /** Listed known bugs that still fail a check, because the user set their rule or requested a strict check. */
-  readonly unexcusedDefects?: readonly KnownDefect[]
+  readonly unexcusedDefects?: readonly KnownBug[]
   /** The rules and budgets that the user set explicitly. A check reports any that it did not exercise. */
-  readonly chosen?: Chosen
+  readonly chosen?: UserChoices
   readonly allowedLosses: AllowedLosses
   readonly run: RunSettings
   /** These fields as they were read, so that `search` notices which of them a program has replaced. */
@@ -63,13 +63,13 @@ export function readScenario(
   systems: readonly System[],
   options: { readonly overrides?: readonly Override[]; readonly shownAs?: string; readonly root?: string } = {},
 ): Scenario {
-  knownOptions("readScenario", options, { overrides: true, shownAs: true, root: true })
+  checkOptionNames("readScenario", options, { overrides: true, shownAs: true, root: true })
   const { overrides = [], shownAs = path, root = packageRoot } = options
-  return scenarioOf({ ...readDocument(path), file: shownAs }, systems, overrides, root)
+  return buildScenario({ ...readDocument(path), file: shownAs }, systems, overrides, root)
 }
 
 /** The same for a document that was read already. */
-export function scenarioOf(
+export function buildScenario(
   given: SpecDocument,
   systems: readonly System[],
   overrides: readonly Override[] = [],
@@ -78,23 +78,25 @@ export function scenarioOf(
   const named = partAt(given.data, ["model"])
   const meant = systems.find(({ name }) => name === named)
   const shape = shapeFor(meant)
-  const document = asMeant(given, shape, meant?.knownSettings ?? [])
-  const written = checkDocument(document, scenarioSchema, { hint: hintsFor(shape, meant) })
-  const system = systemOf(document, systems, written.model)
+  const document = normaliseDocument(given, shape, meant?.knownSettings ?? [])
+  const written = checkDocument(document, scenarioSchema, { hint: newKeyHints(shape, meant) })
+  const system = findSystem(document, systems, written.model)
   const implied = written.otherBudgets === undefined ? [] : otherBudgets(document, system, written.otherBudgets)
   const configuration = readConfiguration(document, system, systems, { overrides, implied, root })
   const { config, notes, isChosen } = configuration
-  const { model, properties } = build(system, config, document)
+  const { model, properties } = buildModelAndProperties(system, config, document)
   const { vary = {}, allowedLosses = {}, properties: names = "all" } = written
   const ownNames = system.extension?.properties.map(({ name }) => name) ?? []
   const propertyNames = names === "all" || names.includes("all") ? null : [...new Set([...names, ...ownNames])]
   const variations = readVariations(document, vary, system, configuration)
-  const listed = readKnownDefects(document, written.knownDefects ?? [], { system, config, root })
-  const unexcusedDefects = listed.filter((defect) => isSetBy(defect, configuration.set))
-  const knownDefects = listed.filter((defect) => !unexcusedDefects.includes(defect))
+  const listed = readKnownBugs(document, written.knownDefects ?? [], { system, config, root })
+  const unexcusedDefects = listed.filter((bug) => isSetBy(bug, configuration.set))
+  const knownDefects = listed.filter((bug) => !unexcusedDefects.includes(bug))
   checkAllowedLosses(document, allowedLosses, system, config, variations)
   const selected =
-    propertyNames === null ? guaranteedDespite(listed, system, config) : chosen(document, properties, propertyNames)
+    propertyNames === null
+      ? listGuaranteedProperties(listed, system, config)
+      : selectProperties(document, properties, propertyNames)
   return {
     file: document.file,
     about: written.about,
@@ -124,7 +126,7 @@ export function scenarioOf(
     unexcusedDefects,
     allowedLosses,
     tracesMaySet: readTracesMaySet(document, written.tracesMaySet ?? [], system, configuration),
-    chosen: chosenIn(system, configuration, model, variations),
+    chosen: findUserChoices(system, configuration, model, variations),
     run: written.run ?? {},
     asRead: { config, model, properties: [...selected], allProperties: properties },
   }
@@ -142,15 +144,15 @@ export function withConfig(scenario: Scenario, config: unknown, model = scenario
 }
 
 /** A scenario that should pass: its known bugs are fixed, and no fault with an allowed loss happens. */
-export function withoutKnownHarm(scenario: Scenario): Scenario {
+export function withoutExpectedFailures(scenario: Scenario): Scenario {
   const { system, config, knownDefects, allowedLosses } = scenario
-  const harmless = settingsOf(Object.fromEntries(Object.keys(allowedLosses).map((name) => [`budgets.${name}`, 0])))
-  const changed = override(system, config, [...correctionsOf(knownDefects), ...harmless])
+  const harmless = toOverrides(Object.fromEntries(Object.keys(allowedLosses).map((name) => [`budgets.${name}`, 0])))
+  const changed = applyOverrides(system, config, [...collectFixes(knownDefects), ...harmless])
   return changed === config ? scenario : { ...withConfig(scenario, changed), knownDefects: [], allowedLosses: {} }
 }
 
 /** A scenario with no exemption for known bugs or allowed losses. */
-export const withoutExcuses = ({ knownDefects, unexcusedDefects = [], ...scenario }: Scenario): Scenario => ({
+export const withoutExemptions = ({ knownDefects, unexcusedDefects = [], ...scenario }: Scenario): Scenario => ({
   ...scenario,
   knownDefects: [],
   unexcusedDefects: [...knownDefects, ...unexcusedDefects],
@@ -161,14 +163,14 @@ const notesOnSeed = (found: unknown, used: number | undefined): readonly string[
   found === used ? [] : [`run.seed: ${found} has more than 32 bits, and gives the same runs as ${used}; write ${used}`]
 
 /** What may stand in a scenario of a system. */
-function shapeFor(system: System | undefined): Shape {
+function shapeFor(system: System | undefined): SchemaShape {
   const shape = shapeOf(scenarioSchema)
   if (system === undefined) return shape
   return { ...shape, properties: { ...shape.properties, config: shapeOf(system.config) } }
 }
 
 /** The system that a document names under `model`. */
-export function systemOf(
+export function findSystem(
   document: SpecDocument,
   systems: readonly System[],
   name: string,
@@ -179,13 +181,13 @@ export function systemOf(
   const valid = systems.map((system) => system.name)
   const hint = name.startsWith(customModelPrefix)
     ? "; a test has written or changed this model, so replay it there with assertTraces(folder, { model, properties })"
-    : suggestion(name, valid)
+    : formatSuggestion(name, valid)
   const says = `model: expected a known model, found ${name}${hint}`
-  throw refusal(code, document.file, [{ ...document.place(["model"]), says }])
+  throw inputError(code, document.file, [{ ...document.place(["model"]), says }])
 }
 
 /** The model and the properties; an error of the model's author is reported at the place of the configuration. */
-export function build(
+export function buildModelAndProperties(
   system: System,
   config: unknown,
   document: SpecDocument,
@@ -196,24 +198,24 @@ export function build(
     return { model: withOrigin(system.model(config), { system, config }), properties }
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error
-    throw refusal(code, document.file, [{ ...document.place(["config"], "key"), says: error.message }])
+    throw inputError(code, document.file, [{ ...document.place(["config"], "key"), says: error.message }])
   }
 }
 
-function chosen(
+function selectProperties(
   document: SpecDocument,
   properties: readonly Property<object>[],
   names: readonly string[],
 ): readonly Property<object>[] {
   const valid = properties.map(({ name }) => name)
-  const problems: Problem[] = names.flatMap((name, index) =>
+  const problems: InputProblem[] = names.flatMap((name, index) =>
     valid.includes(name)
       ? []
       : {
           ...document.place(["properties", index]),
-          says: `properties.${index}: expected a known property, found ${name}${suggestion(name, valid)}`,
+          says: `properties.${index}: expected a known property, found ${name}${formatSuggestion(name, valid)}`,
         },
   )
-  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
   return propertiesNamed(properties, names)
 }

@@ -1,6 +1,6 @@
 import type * as z from "zod"
-import { type Model, type Property, withWholes } from "../../engine/index.ts"
-import type { Path } from "../../support/problem.ts"
+import { type Model, type Property, withParentProperties } from "../../engine/index.ts"
+import type { DataPath } from "../../support/problem.ts"
 
 /** Maps a Kafka or ZooKeeper setting to the model's configuration. */
 export interface KnownSetting {
@@ -20,7 +20,7 @@ export interface KnownSetting {
 
 /** A setting or a budget that the real system has only since some release. */
 export interface NewerFeature {
-  readonly path: Path
+  readonly path: DataPath
   /** The value that enables the feature. Omit it for a budget (enabled above 0) and for an optional part. */
   readonly value?: string
   /** The first release that has it. */
@@ -97,11 +97,11 @@ export interface SystemDefinition<Config, S extends object> {
   /** The configuration schema. Use strict objects, and give every field a default and a description for users. */
   readonly config: z.ZodType<Config>
   /** Paths of the configuration sections whose enum fields are rule choices. Default: none. */
-  readonly rulesAt?: readonly Path[]
+  readonly rulesAt?: readonly DataPath[]
   /** Path of the section whose `profile` key selects a release, and with it that release's rule choices. */
-  readonly profileAt?: Path
+  readonly profileAt?: DataPath
   /** The sections whose rule choices a profile sets. Default: only `profileAt`. */
-  readonly profileDecides?: readonly Path[]
+  readonly profileDecides?: readonly DataPath[]
   /**
    * A key of the configuration that switches a feature on, with the budgets and the groups of `prompt` that only this feature has.
    * Profiles, `otherBudgets` and searches leave all of them alone in a configuration without the key.
@@ -159,7 +159,7 @@ export type System = SystemDefinition<unknown, object>
 
 /** Every property that can be selected by name. */
 export const propertiesByName = (system: System, config: unknown): readonly Property<object>[] =>
-  withWholes([...system.properties(config), ...(system.unpromised?.(config) ?? [])])
+  withParentProperties([...system.properties(config), ...(system.unpromised?.(config) ?? [])])
 
 /**
  * Turns a definition into a `System`, so that scenario and trace files can name your model.

@@ -29,12 +29,12 @@ export const termSchema = z.strictObject({
     .meta({ description: "External events. After each one, the system runs until it settles." }),
 })
 
-export interface Term extends z.infer<typeof termSchema> {
+export interface ExplainedTerm extends z.infer<typeof termSchema> {
   readonly document: SpecDocument
 }
 
 /** All terms of a folder, by name. */
-export const readTerms = (folder: string): readonly Term[] =>
+export const readTerms = (folder: string): readonly ExplainedTerm[] =>
   readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
     .sort()

@@ -1,10 +1,10 @@
 import * as z from "zod"
-import { suggestion } from "../../support/nearest.ts"
-import { type Path, refusal } from "../../support/problem.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { type DataPath, inputError } from "../../support/problem.ts"
 import { keysAt, shapeOf, shapesAt } from "../../support/shape.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { ruleChoices } from "./choices.ts"
-import type { Configuration } from "./configuration.ts"
+import type { ResolvedConfiguration } from "./configuration.ts"
 import type { System } from "./system.ts"
 
 /** The key `tracesMaySet` of a scenario. */
@@ -13,7 +13,8 @@ export const tracesMaySetSchema = z.array(z.string().min(1)).meta({
     "Settings, such as `kafka.brokers`, for which a stored trace may use its own value when `check` replays it. `*` stands for any name. By default a trace must fit `config` or an alternative of `vary`.",
 })
 
-const overlap = (a: Path, b: Path): boolean => a.every((key, at) => at >= b.length || key === b[at] || b[at] === "*")
+const overlap = (a: DataPath, b: DataPath): boolean =>
+  a.every((key, at) => at >= b.length || key === b[at] || b[at] === "*")
 
 /**
  * The settings that stored traces may bring. Left out are those that a `--set` touches, and those that could bring a feature
@@ -23,7 +24,7 @@ export function readTracesMaySet(
   document: SpecDocument,
   keys: readonly string[],
   system: System,
-  { set, profile }: Configuration,
+  { set, profile }: ResolvedConfiguration,
 ): readonly string[] {
   if (keys.length === 0) return []
   const shape = shapeOf(system.config)
@@ -33,22 +34,22 @@ export function readTracesMaySet(
     ...ruleChoices(system).map(({ path }) => path),
   ]
 
-  function mistakeIn(key: string): string | undefined {
+  function validateKey(key: string): string | undefined {
     const path = key.split(".")
     if (shapesAt(shape, path).length === 0)
-      return `expected a known setting, found ${key}${suggestion(path.at(-1) ?? "", keysAt(shape, path.slice(0, -1)))}`
+      return `expected a known setting, found ${key}${formatSuggestion(path.at(-1) ?? "", keysAt(shape, path.slice(0, -1)))}`
     return reserved.some((one) => overlap(one, path))
       ? `${key} would replace the scenario's rules or budgets. Remove it`
       : undefined
   }
 
   const problems = keys.flatMap((key, index) => {
-    const says = mistakeIn(key)
+    const says = validateKey(key)
     return says === undefined
       ? []
       : { ...document.place(["tracesMaySet", index]), says: `tracesMaySet.${index}: ${says}` }
   })
-  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
   const fixed = [...set, ...(profile === undefined ? [] : (system.newerFeatures ?? []))]
   return keys.filter((key) => !fixed.some(({ path }) => overlap(path, key.split("."))))
 }

@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from "node:util"
 import * as z from "zod"
 import { QuorateError } from "../../support/errors.ts"
-import { type Path, type Problem, refusal } from "../../support/problem.ts"
+import { type DataPath, type InputProblem, inputError } from "../../support/problem.ts"
 import { partAt } from "../../support/validate.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
-import { unmetCondition } from "./conditions.ts"
-import type { Configuration } from "./configuration.ts"
-import { meantOverrides } from "./meant-overrides.ts"
-import { newerThan } from "./newer-features.ts"
-import { type Override, override } from "./overrides.ts"
+import { findUnmetCondition } from "./conditions.ts"
+import type { ResolvedConfiguration } from "./configuration.ts"
+import { normaliseOverrides } from "./meant-overrides.ts"
+import { findUnsupportedFeatures } from "./newer-features.ts"
+import { applyOverrides, type Override } from "./overrides.ts"
 import type { System } from "./system.ts"
 
 /** The key `vary` of a scenario. */
@@ -18,13 +18,13 @@ export const varySchema = z.record(z.string(), z.array(z.record(z.string(), z.un
 })
 
 /** Settings that are made together. */
-export type Alternative = readonly Override[]
+export type VaryAlternative = readonly Override[]
 
 /** Lists of alternatives. A variation has one alternative of each. */
-export type Variations = readonly (readonly Alternative[])[]
+export type Variations = readonly (readonly VaryAlternative[])[]
 
 /** Settings as `--set` takes them, from values by path. */
-export const settingsOf = (values: Readonly<Record<string, unknown>>): Alternative =>
+export const toOverrides = (values: Readonly<Record<string, unknown>>): VaryAlternative =>
   Object.entries(values).map(([path, value]) => ({
     text: `${path}=${typeof value === "string" ? value : JSON.stringify(value)}`,
     path: path.split("."),
@@ -32,8 +32,8 @@ export const settingsOf = (values: Readonly<Record<string, unknown>>): Alternati
   }))
 
 /** A configuration with more settings, or undefined where they do not fit together. */
-export function varied(system: System, config: unknown, settings: Alternative): unknown {
-  const result = attempt(() => override(system, config, structuredClone(settings)))
+export function tryOverrides(system: System, config: unknown, settings: VaryAlternative): unknown {
+  const result = attempt(() => applyOverrides(system, config, structuredClone(settings)))
   return result instanceof QuorateError ? undefined : result
 }
 
@@ -46,13 +46,13 @@ export function readVariations(
   document: SpecDocument,
   vary: z.infer<typeof varySchema>,
   system: System,
-  { written, config, set, profile }: Configuration,
+  { written, config, set, profile }: ResolvedConfiguration,
 ): Variations {
-  const problems: Problem[] = []
-  const read = (values: Readonly<Record<string, unknown>>, at: Path): readonly Alternative[] => {
+  const problems: InputProblem[] = []
+  const read = (values: Readonly<Record<string, unknown>>, at: DataPath): readonly VaryAlternative[] => {
     const result = attempt(() => {
-      const { overrides } = meantOverrides(system, written, settingsOf(values))
-      override(system, written, structuredClone(overrides))
+      const { overrides } = normaliseOverrides(system, written, toOverrides(values))
+      applyOverrides(system, written, structuredClone(overrides))
       return overrides
     })
     if (!(result instanceof QuorateError)) return [result]
@@ -60,16 +60,19 @@ export function readVariations(
     return []
   }
   const lists = Object.entries(vary).map(([name, list]) => list.flatMap((one, i) => read(one, ["vary", name, i])))
-  if (problems.length > 0) throw refusal("BAD_SPEC", document.file, problems)
+  if (problems.length > 0) throw inputError("BAD_SPEC", document.file, problems)
   const isAllowed = (changed: unknown): boolean =>
     changed !== undefined &&
     set.every(({ path }) => isDeepStrictEqual(partAt(changed, path), partAt(config, path))) &&
-    (profile === undefined || newerThan(profile, system, changed, () => false).refused.length === 0)
-  const usable = (list: readonly Alternative[]): readonly Alternative[] => {
+    (profile === undefined || findUnsupportedFeatures(profile, system, changed, () => false).refused.length === 0)
+  const usable = (list: readonly VaryAlternative[]): readonly VaryAlternative[] => {
     const allowed = list.flatMap((settings) => {
-      const changed = varied(system, config, settings)
+      const changed = tryOverrides(system, config, settings)
       if (!isAllowed(changed)) return []
-      return { settings, idle: set.filter(({ path }) => unmetCondition(system, changed, path) !== undefined).length }
+      return {
+        settings,
+        idle: set.filter(({ path }) => findUnmetCondition(system, changed, path) !== undefined).length,
+      }
     })
     const fewest = Math.min(...allowed.map(({ idle }) => idle))
     return allowed.filter(({ idle }) => idle === fewest).map(({ settings }) => settings)
@@ -78,15 +81,15 @@ export function readVariations(
 }
 
 /** A configuration, and the same with each alternative. */
-export const everyAlternative = (system: System, config: unknown, variations: Variations): readonly unknown[] => [
+export const applyEachAlternative = (system: System, config: unknown, variations: Variations): readonly unknown[] => [
   config,
-  ...variations.flat().flatMap((settings) => varied(system, config, settings) ?? []),
+  ...variations.flat().flatMap((settings) => tryOverrides(system, config, settings) ?? []),
 ]
 
 /** Whether a key has no effect in a configuration, but has one with some alternative. */
-export const hasEffectElsewhere = (system: System, config: unknown, variations: Variations, path: Path): boolean =>
-  unmetCondition(system, config, path) !== undefined &&
-  everyAlternative(system, config, variations).some((one) => unmetCondition(system, one, path) === undefined)
+export const hasEffectElsewhere = (system: System, config: unknown, variations: Variations, path: DataPath): boolean =>
+  findUnmetCondition(system, config, path) !== undefined &&
+  applyEachAlternative(system, config, variations).some((one) => findUnmetCondition(system, one, path) === undefined)
 
 function attempt<T>(make: () => T): T | QuorateError {
   try {

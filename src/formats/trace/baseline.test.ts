@@ -1,18 +1,26 @@
 import { createHash } from "node:crypto"
 import { describe, expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
-import { dataText, sameData } from "../../engine/data.ts"
-import { defaultsIn, shapeOf } from "../../support/shape.ts"
+import { sameData, toCanonicalJson } from "../../engine/data.ts"
+import { collectDefaults, shapeOf } from "../../support/shape.ts"
 import { isOptional } from "../spec/optional-part.ts"
-import { addedKeys, baselineFile, baselineOf, completed, differences, storedForm, valuesOf } from "./baseline.ts"
+import {
+  addedKeys,
+  baselineFile,
+  diffConfig,
+  fillDefaults,
+  readBaseline,
+  readBaselineValues,
+  toStoredForm,
+} from "./baseline.ts"
 import { addedInFormat1 } from "./format-1.ts"
 import { newestBaseline } from "./trace.ts"
 
 describe.each(systems)("the baseline of $name", (system) => {
   const { name, config } = system
-  const { frozen, later } = baselineOf(name)
+  const { frozen, later } = readBaseline(name)
   // The model `transactions` has the baseline of the optional part. A trace has the rest of that part in full.
-  const always = Object.entries(defaultsIn(shapeOf(config))).filter(([id]) => !isOptional(system, id.split(".")))
+  const always = Object.entries(collectDefaults(shapeOf(config))).filter(([id]) => !isOptional(system, id.split(".")))
   const defaults = Object.fromEntries(always)
 
   test("knows every default", () => {
@@ -33,18 +41,18 @@ describe.each(systems)("the baseline of $name", (system) => {
   })
 
   test.each([newestBaseline, "format-1"] as const)("as %s is a complete and valid configuration", (baseline) => {
-    const all = completed({}, valuesOf(baseline, name))
+    const all = fillDefaults({}, readBaselineValues(baseline, name))
     expect(config.parse(all)).toEqual(all)
   })
 
   test("is what new traces build on", () => {
-    expect(storedForm(name, config.parse({})).baseline).toBe(newestBaseline)
+    expect(toStoredForm(name, config.parse({})).baseline).toBe(newestBaseline)
   })
 })
 
 test("frozen values never change", () => {
-  const digest = (data: unknown): string => createHash("sha256").update(dataText(data)).digest("hex").slice(0, 8)
-  const frozen = Object.fromEntries(systems.map(({ name }) => [name, digest(baselineOf(name).frozen)]))
+  const digest = (data: unknown): string => createHash("sha256").update(toCanonicalJson(data)).digest("hex").slice(0, 8)
+  const frozen = Object.fromEntries(systems.map(({ name }) => [name, digest(readBaseline(name).frozen)]))
   const advice = `Stored traces rest on "frozen" in ${baselineFile}, and on format-1.ts. Undo your change, and add a line under "later". Only a new model adds a digest here`
   expect({ ...frozen, "format-1": digest(addedInFormat1) }, advice).toEqual({
     cluster: "107b4531",
@@ -76,14 +84,14 @@ test("files of earlier versions may lack a new key, but not a key with a new def
 test("the differences and the baseline give the configuration again", () => {
   const values = { "a.size": 1, "a.list": [1, 2], "a.topics": { x: { n: 1 }, y: { n: 1 } }, "b.rule": "on" }
   const config = { a: { size: 1, list: [1], topics: { x: { n: 1 } }, extra: 0 }, b: { rule: "on" }, sites: {} }
-  const stored = differences(config, values)
+  const stored = diffConfig(config, values)
   expect(stored).toEqual({ a: { list: [1], topics: { x: { n: 1 } }, extra: 0 }, sites: {} })
-  expect(completed(stored, values)).toEqual(config)
+  expect(fillDefaults(stored, values)).toEqual(config)
 })
 
 test("a value for any name goes to each entry that lacks it", () => {
   const values = { "topics.*.n": 1, "sites.*.cuts": 1 }
-  expect(completed({ topics: { "a.b": {}, c: { n: 2 } } }, values)).toEqual({
+  expect(fillDefaults({ topics: { "a.b": {}, c: { n: 2 } } }, values)).toEqual({
     topics: { "a.b": { n: 1 }, c: { n: 2 } },
   })
 })

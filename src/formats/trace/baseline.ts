@@ -9,11 +9,11 @@ import { addedInFormat1 } from "./format-1.ts"
 import { type BaselineName, newestBaseline } from "./trace.ts"
 
 /** Values of a configuration by their dotted paths; `*` stands for any name. */
-export type Values = Readonly<Record<string, unknown>>
+export type ConfigValues = Readonly<Record<string, unknown>>
 
 /** The defaults of a model when the baseline was frozen, and the keys that were added or got another default later. */
-export interface Baseline {
-  readonly frozen: Values
+export interface TraceBaseline {
+  readonly frozen: ConfigValues
   readonly later: Readonly<Record<string, { readonly was: unknown; readonly now?: unknown }>>
 }
 
@@ -33,7 +33,7 @@ export const baselineFile = `spec/baselines/${newestBaseline}.yaml`
 let sections: z.output<typeof baselineSchema> | undefined
 
 /** The baseline of a model. It is empty for the model of a user. `config` decides whether it includes transactions. */
-export function baselineOf(model: string, config?: unknown): Baseline {
+export function readBaseline(model: string, config?: unknown): TraceBaseline {
   sections ??= checkDocument(readDocument(join(packageRoot, baselineFile)), baselineSchema)
   const hasTransactions = partAt(config, ["transactions"]) !== undefined
   const own = sections.filter(
@@ -46,15 +46,15 @@ export function baselineOf(model: string, config?: unknown): Baseline {
 }
 
 /** The values that a trace with this baseline has wherever its `config` has none. */
-export function valuesOf(name: BaselineName, model: string, config?: unknown): Values {
+export function readBaselineValues(name: BaselineName, model: string, config?: unknown): ConfigValues {
   if (name === "none") return {}
-  const baseline = baselineOf(model, config)
+  const baseline = readBaseline(model, config)
   const former = Object.entries(baseline.later).map(([id, { was }]) => [id, was])
   return { ...baseline.frozen, ...Object.fromEntries(former), ...(name === "format-1" ? addedKeys(baseline) : {}) }
 }
 
 /** The keys that some file of an earlier version lacks, each with what the model did before the key existed. */
-export function addedKeys({ frozen, later }: Baseline): Values {
+export function addedKeys({ frozen, later }: TraceBaseline): ConfigValues {
   return Object.fromEntries([
     ...Object.entries(addedInFormat1).filter(([id]) => Object.hasOwn(frozen, id)),
     ...Object.entries(later).flatMap(([id, { was }]) => (Object.hasOwn(frozen, id) ? [] : [[id, was]])),
@@ -62,20 +62,21 @@ export function addedKeys({ frozen, later }: Baseline): Values {
 }
 
 /** The paths that name one place in every configuration. */
-export const fixedPaths = (values: Values): readonly string[] => Object.keys(values).filter((id) => !id.includes("*"))
+export const fixedPaths = (values: ConfigValues): readonly string[] =>
+  Object.keys(values).filter((id) => !id.includes("*"))
 
 /** The paths of `values` at which a configuration has nothing. */
-export const missingIn = (config: unknown, values: Values): readonly string[] =>
+export const findMissingPaths = (config: unknown, values: ConfigValues): readonly string[] =>
   fixedPaths(values).filter((id) => partAt(config, id.split(".")) === undefined)
 
 /** The baseline for a complete configuration. A user's model has none, even if it has the name of one of ours. */
-export function baselineFor(model: string, config: unknown): BaselineName {
-  const values = valuesOf(newestBaseline, model, config)
-  return Object.keys(values).length > 0 && missingIn(config, values).length === 0 ? newestBaseline : "none"
+export function chooseBaseline(model: string, config: unknown): BaselineName {
+  const values = readBaselineValues(newestBaseline, model, config)
+  return Object.keys(values).length > 0 && findMissingPaths(config, values).length === 0 ? newestBaseline : "none"
 }
 
 /** A configuration with these values wherever it has none. */
-export const completed = (config: unknown, values: Values): unknown =>
+export const fillDefaults = (config: unknown, values: ConfigValues): unknown =>
   Object.entries(values).reduce((data, [id, value]) => withDefault(data, id.split("."), value), config)
 
 function withDefault(data: unknown, path: readonly string[], value: unknown): unknown {
@@ -90,23 +91,23 @@ function withDefault(data: unknown, path: readonly string[], value: unknown): un
 }
 
 /** The parts of a configuration that differ from these values. A list, or a map by name such as the topics, stays whole. */
-export function differences(config: Values, values: Values, above = ""): Values {
+export function diffConfig(config: ConfigValues, values: ConfigValues, above = ""): ConfigValues {
   return Object.fromEntries(
     Object.entries(config).flatMap(([key, part]) => {
       const id = `${above}${key}`
       if (Object.hasOwn(values, id)) return sameData(part, values[id]) ? [] : [[key, part]]
       if (!isObject(part) || !fixedPaths(values).some((one) => one.startsWith(`${id}.`))) return [[key, part]]
-      const below = differences(part as Values, values, `${id}.`)
+      const below = diffConfig(part as ConfigValues, values, `${id}.`)
       return Object.keys(below).length === 0 ? [] : [[key, below]]
     }),
   )
 }
 
 /** The baseline and the `config` that a file holds of a complete configuration. */
-export function storedForm(
+export function toStoredForm(
   model: string,
   config: unknown,
-): { readonly baseline: BaselineName; readonly config: Values } {
-  const baseline = baselineFor(model, config)
-  return { baseline, config: differences(config as Values, valuesOf(baseline, model, config)) }
+): { readonly baseline: BaselineName; readonly config: ConfigValues } {
+  const baseline = chooseBaseline(model, config)
+  return { baseline, config: diffConfig(config as ConfigValues, readBaselineValues(baseline, model, config)) }
 }

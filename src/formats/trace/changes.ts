@@ -1,10 +1,10 @@
-import { cut, cutAlike, isMap, textOf } from "../../support/text.ts"
+import { formatData, isMap, truncateAlike, truncateLine } from "../../support/text.ts"
 
 /** What a step changed: a path of the state, and what became of it. */
-export type Changes = Readonly<Record<string, string>>
+export type StateChanges = Readonly<Record<string, string>>
 
 /** How changes are shortened. */
-export interface Detail {
+export interface ChangeDetail {
   /** Changes at most; the others are only counted. */
   readonly changesMax: number
   /** A value before and after. */
@@ -17,32 +17,33 @@ const longestValue = 70
 const arrow = " → "
 
 /** As trace files have it. */
-const inFiles: Detail = {
+const inFiles: ChangeDetail = {
   changesMax: 40,
-  replaced: (before, after) => [before, after].map((text) => cut(text, longestValue)).join(arrow),
-  moved: (parts) => cut(parts.map((part) => cut(part, longestValue + 2)).join("  "), 2 * longestValue),
+  replaced: (before, after) => [before, after].map((text) => truncateLine(text, longestValue)).join(arrow),
+  moved: (parts) =>
+    truncateLine(parts.map((part) => truncateLine(part, longestValue + 2)).join("  "), 2 * longestValue),
 }
 
 /** Nothing is cut. */
-export const inFull: Detail = {
+export const inFull: ChangeDetail = {
   changesMax: Number.POSITIVE_INFINITY,
   replaced: (before, after) => [before, after].join(arrow),
   moved: (parts) => parts.join("  "),
 }
 
 /** Short, with the differences visible. */
-export const inShort: Detail = {
+export const inShort: ChangeDetail = {
   changesMax: 6,
-  replaced: (before, after) => cutAlike([before, after], shortValue).join(arrow),
-  moved: (parts) => parts.map((part) => cut(part, shortValue)).join("  "),
+  replaced: (before, after) => truncateAlike([before, after], shortValue).join(arrow),
+  moved: (parts) => parts.map((part) => truncateLine(part, shortValue)).join("  "),
 }
 
 /** Values that are shown whole, however they differ. */
 const shortValue = 36
 
 /** The differences between two states, leaf by leaf, in the order of the state's keys. */
-export function changesBetween(before: unknown, after: unknown, detail: Detail = inFiles): Changes {
-  const found = together([...differences(before, after, [], detail)])
+export function diffStates(before: unknown, after: unknown, detail: ChangeDetail = inFiles): StateChanges {
+  const found = mergeAlike([...diffValues(before, after, [], detail)])
   const shown = found.slice(0, detail.changesMax)
   const more = found.length - shown.length
   return Object.fromEntries(more > 0 ? [...shown, ["…", `and ${more} more`]] : shown)
@@ -52,48 +53,48 @@ type Path = readonly string[]
 type Difference = readonly [path: Path, says: string]
 
 /** The same change of several entries of a component stands once: `servers.{1,3}.lastProcessed`. */
-function together(found: readonly Difference[]): readonly (readonly [path: string, says: string])[] {
+function mergeAlike(found: readonly Difference[]): readonly (readonly [path: string, says: string])[] {
   const alike = new Map<string, Difference[]>()
-  for (const [path, says] of found) {
+  for (const [path, description] of found) {
     const [component, , ...rest] = path
-    const key = JSON.stringify([component, rest, says])
-    alike.set(key, [...(alike.get(key) ?? []), [path, says]])
+    const key = JSON.stringify([component, rest, description])
+    alike.set(key, [...(alike.get(key) ?? []), [path, description]])
   }
   return [...alike.values()].flatMap((group) => {
-    const [[[component, , ...rest], says] = [[], ""]] = group
+    const [[[component, , ...rest], description] = [[], ""]] = group
     if (group.length === 1 || group.some(([path]) => path.length < 2))
       return group.map(([path, change]) => [path.join("."), change] as const)
     const entries = group.map(([[, entry]]) => entry).join(",")
-    return [[[component, `{${entries}}`, ...rest].join("."), says] as const]
+    return [[[component, `{${entries}}`, ...rest].join("."), description] as const]
   })
 }
 
-function* differences(before: unknown, after: unknown, path: Path, detail: Detail): Iterable<Difference> {
+function* diffValues(before: unknown, after: unknown, path: Path, detail: ChangeDetail): Iterable<Difference> {
   if (before === after) return
   const areMaps = isMap(before) && isMap(after)
   const hasSameSize = areMaps && Object.keys(before).length === Object.keys(after).length
-  if (Array.isArray(before) && Array.isArray(after)) yield* ofLists(before, after, path, detail)
+  if (Array.isArray(before) && Array.isArray(after)) yield* diffLists(before, after, path, detail)
   else if (areMaps && (path.length === 0 || hasSameSize || !isShort(before, after)))
-    yield* ofMaps(before, after, path, detail)
-  else if (textOf(before) !== textOf(after)) yield [path, replaced(before, after, detail)]
+    yield* diffMaps(before, after, path, detail)
+  else if (formatData(before) !== formatData(after)) yield [path, formatReplacement(before, after, detail)]
 }
 
-function* ofMaps(before: Fields, after: Fields, path: Path, detail: Detail): Iterable<Difference> {
+function* diffMaps(before: Fields, after: Fields, path: Path, detail: ChangeDetail): Iterable<Difference> {
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)]))
-    yield* differences(before[key], after[key], [...path, key], detail)
+    yield* diffValues(before[key], after[key], [...path, key], detail)
 }
 
 /** A queue that lost its first item and gained a last one shows these two, not every place that changed. */
-function* ofLists(
+function* diffLists(
   before: readonly unknown[],
   after: readonly unknown[],
   path: Path,
-  detail: Detail,
+  detail: ChangeDetail,
 ): Iterable<Difference> {
-  const old = before.map(textOf)
-  const now = after.map(textOf)
+  const old = before.map(formatData)
+  const now = after.map(formatData)
   if (old.join() === now.join()) return
-  if (isShort(before, after)) return yield [path, replaced(before, after, detail)]
+  if (isShort(before, after)) return yield [path, formatReplacement(before, after, detail)]
   const kept = firstKept(old, now)
   if (kept < before.length || after.length === 0 || before.length === 0) {
     const gone = old.slice(0, kept).map((item) => `− ${item}`)
@@ -102,8 +103,8 @@ function* ofLists(
   }
   if (before.length === after.length)
     for (const [index, item] of before.entries())
-      yield* differences(item, after[index], [...path, String(index)], detail)
-  else yield [path, replaced(before, after, detail)]
+      yield* diffValues(item, after[index], [...path, String(index)], detail)
+  else yield [path, formatReplacement(before, after, detail)]
 }
 
 /** The first index from which the old list is the beginning of the new one. */
@@ -116,7 +117,7 @@ function firstKept(old: readonly string[], now: readonly string[]): number {
 type Fields = Readonly<Record<string, unknown>>
 
 const isShort = (before: unknown, after: unknown): boolean =>
-  textOf(before).length <= shortValue && textOf(after).length <= shortValue
+  formatData(before).length <= shortValue && formatData(after).length <= shortValue
 
-const replaced = (before: unknown, after: unknown, detail: Detail): string =>
-  detail.replaced(textOf(before), textOf(after))
+const formatReplacement = (before: unknown, after: unknown, detail: ChangeDetail): string =>
+  detail.replaced(formatData(before), formatData(after))

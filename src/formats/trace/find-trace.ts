@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs"
 import { join } from "node:path"
 import { findEntry, readBugs } from "../spec/bugs.ts"
-import type { Found } from "../spec/find-scenario.ts"
+import type { LocatedFile } from "../spec/find-scenario.ts"
 
 const folder = "traces"
 
@@ -10,20 +10,20 @@ const folder = "traces"
  * of its property or published bug (`KIP-101`), if only one file is called like that, or one is of the model `cluster`.
  * A bug's other ids work too.
  */
-export function findTrace(given: string, root: string): Found {
+export function findTrace(given: string, root: string): LocatedFile {
   if (existsSync(given)) return { path: given, shownAs: given }
   const name = given.replace(/^(\.\/)?traces\//, "").replace(/\.ya?ml$/, "")
-  const files = shippedTraces(root)
+  const files = listShippedTraces(root)
   const called = files.filter((file) => file.endsWith(`/${name}.yaml`))
   const file =
     files.find((one) => one === `${name}.yaml` || one === `cluster/${name}.yaml`) ??
-    (called.length === 1 ? called[0] : traceOfBug(name, root))
+    (called.length === 1 ? called[0] : findBugTrace(name, root))
   return file === undefined
     ? { path: given, shownAs: given }
     : { path: join(root, folder, file), shownAs: `${folder}/${file}` }
 }
 
-function traceOfBug(name: string, root: string): string | undefined {
+function findBugTrace(name: string, root: string): string | undefined {
   const bugs = join(root, "spec/bugs")
   const bug = existsSync(bugs)
     ? findEntry(name.replace(/^(.*quorate\/traces\/)?bugs\//, ""), readBugs(bugs))
@@ -32,14 +32,14 @@ function traceOfBug(name: string, root: string): string | undefined {
 }
 
 /** The trace files of the package, by their paths below `traces`. */
-export function shippedTraces(root: string): readonly string[] {
+export function listShippedTraces(root: string): readonly string[] {
   if (!existsSync(join(root, folder))) return []
-  return yamlFiles(join(root, folder))
+  return listYamlFiles(join(root, folder))
 }
 
 /** Node's `recursive` would ask the system about each file. */
-const yamlFiles = (path: string): readonly string[] =>
+const listYamlFiles = (path: string): readonly string[] =>
   readdirSync(path, { withFileTypes: true }).flatMap((entry) => {
-    if (entry.isDirectory()) return yamlFiles(join(path, entry.name)).map((file) => `${entry.name}/${file}`)
+    if (entry.isDirectory()) return listYamlFiles(join(path, entry.name)).map((file) => `${entry.name}/${file}`)
     return entry.name.endsWith(".yaml") ? [entry.name] : []
   })

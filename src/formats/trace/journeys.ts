@@ -1,9 +1,9 @@
-import type { Message, Model, Where } from "../../engine/index.ts"
-import type { Moment } from "./moments.ts"
+import type { InFlightMessage, Model, Where } from "../../engine/index.ts"
+import type { TraceMoment } from "./moments.ts"
 
 /** What became of a message. Times are positions in the list of moments. */
-export interface Journey {
-  readonly message: Message
+export interface MessageDelivery {
+  readonly message: InFlightMessage
   /** −1 if it was on its way at the start. */
   readonly sent: number
   /** The number of moments if it is still on its way at the end. */
@@ -11,21 +11,22 @@ export interface Journey {
   readonly end: "arrived" | "lost" | "waiting"
 }
 
-type Underway = Pick<Journey, "message" | "sent">
+type InFlight = Pick<MessageDelivery, "message" | "sent">
 
 /** Follows every message of a trace, by comparing the messages that are on their way before and after each moment. */
-export function journeysOf<S extends object>(
+export function trackDeliveries<S extends object>(
   { story }: Model<S>,
-  moments: readonly Moment<S>[],
+  moments: readonly TraceMoment<S>[],
   where: Where,
-): readonly Journey[] {
-  const messagesIn = (state: S | undefined): readonly Message[] => (state && story?.messages?.(state, where)) ?? []
-  const journeys: Journey[] = []
-  let underway: readonly Underway[] = messagesIn(moments[0]?.before).map((message) => ({ message, sent: -1 }))
+): readonly MessageDelivery[] {
+  const messagesIn = (state: S | undefined): readonly InFlightMessage[] =>
+    (state && story?.messages?.(state, where)) ?? []
+  const deliveries: MessageDelivery[] = []
+  let inFlight: readonly InFlight[] = messagesIn(moments[0]?.before).map((message) => ({ message, sent: -1 }))
   for (const [now, { after, happenings }] of moments.entries()) {
-    const gone = [...underway]
+    const gone = [...inFlight]
     // Of equal messages the oldest arrives first, so the newest are those that stay.
-    underway = messagesIn(after)
+    inFlight = messagesIn(after)
       .toReversed()
       .map((message) => {
         const at = gone.findLastIndex((one) => isSame(one.message, message))
@@ -38,11 +39,11 @@ export function journeysOf<S extends object>(
       const hasArrived = happenings.some(
         ({ arrow }) => arrow?.from === message.from && arrow.to === message.to && !arrow.link,
       )
-      journeys.push({ message, sent, ended: now, end: hasArrived ? "arrived" : "lost" })
+      deliveries.push({ message, sent, ended: now, end: hasArrived ? "arrived" : "lost" })
     }
   }
-  return [...journeys, ...underway.map((one): Journey => ({ ...one, ended: moments.length, end: "waiting" }))]
+  return [...deliveries, ...inFlight.map((one): MessageDelivery => ({ ...one, ended: moments.length, end: "waiting" }))]
 }
 
-const isSame = (a: Message, b: Message): boolean =>
+const isSame = (a: InFlightMessage, b: InFlightMessage): boolean =>
   a.from === b.from && a.to === b.to && a.name === b.name && a.content === b.content

@@ -2,7 +2,7 @@ import { sameData } from "../../engine/data.ts"
 import { heal } from "../../engine/healing.ts"
 import {
   type AfterHealing,
-  brokenForGood,
+  checkFairRun,
   isStuck,
   type Model,
   type Property,
@@ -11,7 +11,7 @@ import {
   type Step,
   type Where,
 } from "../../engine/index.ts"
-import { whereBroken } from "../../engine/judge.ts"
+import { locateViolation } from "../../engine/judge.ts"
 import { initialState } from "../../engine/walk.ts"
 import { unreachable } from "../../support/errors.ts"
 import { replacedRules } from "../spec/extension.ts"
@@ -56,7 +56,7 @@ export function judgeTrace({ model, property, data, system, config, overrides }:
   const isChanged = replacedRules(system).length > 0 || (overrides.length > 0 && !sameData(config, data.config ?? {}))
   const run = follow(model, data.steps, isChanged)
   const { leftOut } = run
-  const found = judgeStates(property, run)
+  const found = checkStates(property, run)
   if (found !== null && property.kind === "sometimes") return { kind: "reached", step: found.step }
   if (found !== null) return { kind: "violated", ...found, leftOut: isChanged ? leftOut : [] }
   const [refusal] = leftOut
@@ -64,7 +64,7 @@ export function judgeTrace({ model, property, data, system, config, overrides }:
   if (property.kind === "sometimes") return { kind: "unreached" }
   if (property.kind === "noDeadlock" && isStuck(model, property, run.last))
     return { kind: "violated", step: run.steps.length, where: {}, leftOut }
-  const healed = property.kind === "afterHealing" ? judgeHealing(model, property, run, data) : null
+  const healed = property.kind === "afterHealing" ? checkHealing(model, property, run, data) : null
   return healed === null ? { kind: "fixed", leftOut } : { kind: "violated", step: run.steps.length, ...healed, leftOut }
 }
 
@@ -97,21 +97,21 @@ function follow(model: Model<object>, all: readonly Step[], goOn: boolean, from 
   return { steps, states, last, leftOut }
 }
 
-type Broken = { readonly step: number; readonly where: Where } | null
+type ViolationAt = { readonly step: number; readonly where: Where } | null
 
 /** The first state or step of a run that violates the property or, for a goal, reaches it. */
-function judgeStates(property: Property<object>, { states, steps }: Run): Broken {
+function checkStates(property: Property<object>, { states, steps }: Run): ViolationAt {
   for (const [step, state] of states.entries()) {
     const before = states[step - 1]
     const taken = steps[step - 1]
-    const where = brokenAt(property, state, before, taken)
+    const where = checkPropertyAt(property, state, before, taken)
     if (where !== null) return { step, where }
   }
   return null
 }
 
 /** Where a state, or the step that led to it, violates the property or reaches the goal; null where it does not. */
-export function brokenAt(
+export function checkPropertyAt(
   property: Property<object>,
   state: object,
   before: object | undefined,
@@ -119,11 +119,11 @@ export function brokenAt(
 ): Where | null {
   switch (property.kind) {
     case "always":
-      return whereBroken(property, () => property.broken(state))
+      return locateViolation(property, () => property.broken(state))
     case "alwaysNext":
       return before === undefined || step === undefined
         ? null
-        : whereBroken(property, () => property.broken(before, state, step))
+        : locateViolation(property, () => property.broken(before, state, step))
     case "sometimes":
       return before !== undefined && step !== undefined && property.reached(before, state, step) ? {} : null
     case "afterHealing":
@@ -135,19 +135,19 @@ export function brokenAt(
 }
 
 /** Heals by the recorded steps if they are still possible, and otherwise as the engine does now. */
-function judgeHealing(
+function checkHealing(
   model: Model<object>,
   property: AfterHealing<object>,
   { last }: Run,
   { healing = [], loop = [] }: Trace["data"],
 ): Pick<Extract<Judgement, { kind: "violated" }>, "where" | "healing" | "unsettledAfter" | "loop"> | null {
-  const forGood = brokenForGood(model, property, last, { healing, loop })
+  const forGood = checkFairRun(model, property, last, { healing, loop })
   if (forGood !== null) return { where: forGood, healing, loop }
   const again = follow(model, healing, false, last)
   const starts = again.leftOut.length === 0 && healing.length > 0 ? [again, null] : [null]
   for (const start of starts) {
     const healed = heal(model, start?.last ?? last, healingStepsMax, property)
-    const where = whereBroken(property, () => property.broken(healed.state))
+    const where = locateViolation(property, () => property.broken(healed.state))
     const steps = [...(start?.steps ?? []), ...healed.steps]
     if (where !== null) return { where, healing: steps, ...(healed.settled ? {} : { unsettledAfter: steps.length }) }
   }

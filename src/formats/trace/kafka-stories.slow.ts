@@ -5,14 +5,14 @@ import { systems } from "../../../properties/systems.ts"
 import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "./read.ts"
-import { storyOf } from "./story.ts"
-import { whereText } from "./where.ts"
+import { buildTimeline } from "./story.ts"
+import { formatWhere } from "./where.ts"
 
 function told(file: string) {
   const { model, data, property } = readTrace(join(packageRoot, "traces", file), systems)
   const { where = {} } = data
   const healing = property.kind === "afterHealing" ? (data.healing ?? []) : undefined
-  const story = storyOf(model, { ...data, healing, where })
+  const story = buildTimeline(model, { ...data, healing, where })
   const lines = [...story.steps, ...story.healing, ...story.loop]
   return { ...story, model, where, lines, text: lines.map(({ last, says }) => `${last}: ${says}`).join("\n") }
 }
@@ -87,6 +87,6 @@ test("the story of every cluster trace uses words, and ends with a sentence", ()
     const texts = [...lines.flatMap(({ says, summary }) => [says, ...Object.values(summary)]), place, ...reasons]
     const isRaw = (text: string): boolean =>
       /undefined|null|NaN|[{}]/.test(text) || model.actions.some(({ name }) => text.startsWith(name))
-    expect([file, texts.filter(isRaw), place === whereText(where)]).toEqual([file, [], false])
+    expect([file, texts.filter(isRaw), place === formatWhere(where)]).toEqual([file, [], false])
   }
 })

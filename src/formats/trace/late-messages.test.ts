@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { type ActionKind, action, type Happening, type Model } from "../../engine/index.ts"
-import { storyOf } from "./story.ts"
+import { buildTimeline } from "./story.ts"
 
 interface Post {
   readonly letters: number
@@ -32,7 +32,10 @@ function lines(steps: string, routine: { readonly isRoutine?: true } = {}): read
       messages: ({ letters }) => Array.from({ length: letters }, () => ({ ...arrow, name: "letter", ...routine })),
     },
   }
-  const story = storyOf(model, { steps: steps.split(" ").map((name) => ({ action: name, choice: {} })), where: {} })
+  const story = buildTimeline(model, {
+    steps: steps.split(" ").map((name) => ({ action: name, choice: {} })),
+    where: {},
+  })
   return story.steps.map(({ says }) => says)
 }
 

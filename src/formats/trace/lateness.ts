@@ -1,38 +1,39 @@
-import type { Message, Model, Where } from "../../engine/index.ts"
-import { type Journey, journeysOf } from "./journeys.ts"
-import { isMajor, type Moment } from "./moments.ts"
+import type { InFlightMessage, Model, Where } from "../../engine/index.ts"
+import { type MessageDelivery, trackDeliveries } from "./journeys.ts"
+import { isMajor, type TraceMoment } from "./moments.ts"
 
 /** The messages that a reader must know to be late. */
-export const lateJourneys = <S extends object>(
+export const findLateDeliveries = <S extends object>(
   model: Model<S>,
-  moments: readonly Moment<S>[],
+  moments: readonly TraceMoment<S>[],
   where: Where,
-): readonly Journey[] => lateAmong(model, moments, journeysOf(model, moments, where))
+): readonly MessageDelivery[] => selectLateDeliveries(model, moments, trackDeliveries(model, moments, where))
 
 /** The same, if all journeys are known. */
-export function lateAmong<S extends object>(
+export function selectLateDeliveries<S extends object>(
   model: Model<S>,
-  moments: readonly Moment<S>[],
-  all: readonly Journey[],
-): readonly Journey[] {
+  moments: readonly TraceMoment<S>[],
+  all: readonly MessageDelivery[],
+): readonly MessageDelivery[] {
   const late = all.filter((one) => isLate(model, moments, one))
   // A message without an effect matters only because its receiver lacks it for a while. One such message says that.
-  const isBehind = (one: Journey, other: Journey): boolean =>
+  const isBehind = (one: MessageDelivery, other: MessageDelivery): boolean =>
     !other.message.isRoutine &&
     isOnSameLink(one.message, other.message) &&
     other.sent < one.sent &&
     one.sent < other.ended
-  const leadsQueue = (one: Journey): boolean => !one.message.isRoutine && !late.some((other) => isBehind(one, other))
-  const told = late.filter((one) => hasEffect(moments, all, one) || leadsQueue(one))
+  const leadsQueue = (one: MessageDelivery): boolean =>
+    !one.message.isRoutine && !late.some((other) => isBehind(one, other))
+  const shown = late.filter((one) => hasEffect(moments, all, one) || leadsQueue(one))
   // If the other receivers of the same message were left out, a reader would think that they have it.
-  const isCopy = (one: Journey, other: Journey): boolean =>
+  const isCopy = (one: MessageDelivery, other: MessageDelivery): boolean =>
     one.sent === other.sent && one.message.content === other.message.content
   return late.filter(
-    (one) => told.includes(one) || (!one.message.isRoutine && told.some((other) => isCopy(one, other))),
+    (one) => shown.includes(one) || (!one.message.isRoutine && shown.some((other) => isCopy(one, other))),
   )
 }
 
-const isOnSameLink = (a: Message, b: Message): boolean => a.from === b.from && a.to === b.to
+const isOnSameLink = (a: InFlightMessage, b: InFlightMessage): boolean => a.from === b.from && a.to === b.to
 
 /**
  * A message is late if it waits during a leader change (`isTurn`), a fault or a user's request. A routine message is late only
@@ -40,11 +41,11 @@ const isOnSameLink = (a: Message, b: Message): boolean => a.from === b.from && a
  */
 function isLate<S extends object>(
   { actions }: Model<S>,
-  moments: readonly Moment<S>[],
-  { message, sent, ended, end }: Journey,
+  moments: readonly TraceMoment<S>[],
+  { message, sent, ended, end }: MessageDelivery,
 ): boolean {
   if (moments[sent]?.number === moments[ended]?.number) return false
-  const overtakes = ({ step, happenings }: Moment<S>): boolean => {
+  const overtakes = ({ step, happenings }: TraceMoment<S>): boolean => {
     const kind = actions.find(({ name }) => name === step.action)?.kind
     if (happenings.some(({ isTurn }) => isTurn)) return true
     if (!message.isRoutine) return kind === "fault" || kind === "workload"
@@ -54,7 +55,11 @@ function isLate<S extends object>(
 }
 
 /** Whether the arrival of a message changes something that a reader sees, or causes a message that is no routine. */
-function hasEffect<S>(moments: readonly Moment<S>[], all: readonly Journey[], { ended, end }: Journey): boolean {
+function hasEffect<S>(
+  moments: readonly TraceMoment<S>[],
+  all: readonly MessageDelivery[],
+  { ended, end }: MessageDelivery,
+): boolean {
   const number = moments[ended]?.number
   const startsStep = moments[ended - 1]?.number !== number
   const caused = startsStep ? moments.filter((one) => one.number === number) : moments.slice(ended, ended + 1)

@@ -1,8 +1,8 @@
 import { partAt } from "../../support/validate.ts"
 import { type RuleChoice, ruleChoices } from "../spec/choices.ts"
-import { override } from "../spec/overrides.ts"
+import { applyOverrides } from "../spec/overrides.ts"
 import type { System } from "../spec/system.ts"
-import { addedKeys, baselineOf } from "./baseline.ts"
+import { addedKeys, readBaseline } from "./baseline.ts"
 
 /** A choice that the first version did not have, with what the model did before. */
 export interface LaterChoice extends RuleChoice {
@@ -10,14 +10,14 @@ export interface LaterChoice extends RuleChoice {
 }
 
 /** The choices that a trace or a saved search of an earlier version may lack. */
-export function laterChoices(system: System): readonly LaterChoice[] {
-  const added = addedKeys(baselineOf(system.name))
+export function listLaterChoices(system: System): readonly LaterChoice[] {
+  const added = addedKeys(readBaseline(system.name))
   return ruleChoices(system).flatMap((rule) => (rule.id in added ? [{ ...rule, before: added[rule.id] }] : []))
 }
 
 /** A complete configuration that an earlier version wrote, with the choices that were added since. */
-export function formerConfiguration(system: System, written: unknown): unknown {
-  const missing = laterChoices(system).filter(({ path }) => partAt(written, path) === undefined)
+export function upgradeConfiguration(system: System, written: unknown): unknown {
+  const missing = listLaterChoices(system).filter(({ path }) => partAt(written, path) === undefined)
   const former = missing.map(({ id, path, before }) => ({ text: `${id}=${before}`, path, value: before }))
-  return override(system, written, former)
+  return applyOverrides(system, written, former)
 }

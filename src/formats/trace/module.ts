@@ -1,7 +1,7 @@
 import { noDeadlockIn, type Property } from "../../engine/index.ts"
-import { commandLine } from "../../support/command-line.ts"
-import { refusal } from "../../support/problem.ts"
-import { listed } from "../../support/text.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
+import { inputError } from "../../support/problem.ts"
+import { formatList } from "../../support/text.ts"
 import type { SpecDocument } from "../../support/yaml/document.ts"
 import { replacedRules } from "../spec/extension.ts"
 import type { Scenario } from "../spec/scenario.ts"
@@ -9,7 +9,7 @@ import { propertiesByName, type System } from "../spec/system.ts"
 import type { TraceData } from "./trace.ts"
 
 /** The user's code that a trace of this property needs, or undefined if it needs none. */
-export function requiredModule(
+export function findRequiredModule(
   { system, config }: Pick<Scenario, "system" | "config">,
   property: string,
 ): TraceData["module"] {
@@ -36,8 +36,8 @@ export function checkRequiredModule(
   ]
   if (missing.length === 0) return
   const lacking = source === undefined ? "" : `, which ${source.file} does not export`
-  const says = `module: this trace needs your code for ${listed(missing)}${lacking}. Pass ${commandLine("--module", file)} to replay. In a test, pass your rules and properties to assertTraces`
-  throw refusal("BAD_TRACE", document.file, [{ ...document.place(["module"], "key"), says }])
+  const says = `module: this trace needs your code for ${formatList(missing)}${lacking}. Pass ${formatCommandLine("--module", file)} to replay. In a test, pass your rules and properties to assertTraces`
+  throw inputError("BAD_TRACE", document.file, [{ ...document.place(["module"], "key"), says }])
 }
 
 /** The arguments of `replay` for a saved trace. */

@@ -1,7 +1,7 @@
 import { type Happening, type Model, replay, type Step, type Where } from "../../engine/index.ts"
 
 /** A step of a trace, or one of the finer steps that it stands for. */
-export interface Moment<S> {
+export interface TraceMoment<S> {
   /** The number of the step in its trace, from 1. */
   readonly number: number
   readonly step: Step
@@ -13,23 +13,23 @@ export interface Moment<S> {
 export const isMajor = ({ isMinor }: Happening): boolean => isMinor !== true
 
 /** The finest steps of a trace. They show what the net change of a step hides, such as the first of two elections. */
-export function momentsOf<S extends object>(model: Model<S>, steps: readonly Step[], where: Where): Moment<S>[] {
+export function splitTrace<S extends object>(model: Model<S>, steps: readonly Step[], where: Where): TraceMoment<S>[] {
   const { states } = replay(model, steps)
   return steps.flatMap((step, index) => {
     const before = states[index]
     const after = states[index + 1]
     if (before === undefined || after === undefined) return []
-    return momentsIn(model, [before, after], step, where).map((moment) => ({ ...moment, number: index + 1 }))
+    return splitStep(model, [before, after], step, where).map((moment) => ({ ...moment, number: index + 1 }))
   })
 }
 
 /** The same for one step. */
-export function momentsIn<S extends object>(
+export function splitStep<S extends object>(
   { story }: Model<S>,
   [first, last]: readonly [S, S],
   whole: Step,
   where: Where,
-): Omit<Moment<S>, "number">[] {
+): Omit<TraceMoment<S>, "number">[] {
   const parts = story?.within?.(first, whole) ?? []
   // A step with very many parts lists only the first ones. The last of these then stands for the rest.
   const finest = parts.length === 0 ? [{ ...whole, after: last }] : parts

@@ -11,9 +11,9 @@ import { profilePath } from "../spec/configuration.ts"
 import { parseOverride, removeAt } from "../spec/overrides.ts"
 import { withValue } from "../spec/profiled-config.ts"
 import { readProfiles } from "../spec/profiles.ts"
-import { scenarioOf } from "../spec/scenario.ts"
+import { buildScenario } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
-import { traceFrom } from "./read.ts"
+import { buildTrace } from "./read.ts"
 import type { TraceData } from "./trace.ts"
 import { traceText } from "./write.ts"
 
@@ -24,11 +24,11 @@ const document = (data: object) => parseText(JSON.stringify(data), "t.yaml")
 function read(system: System, more: object, sets: readonly string[] = []) {
   const [{ name: property } = { name: "" }] = system.properties(system.config.parse({}))
   const all = systems.includes(system) ? systems : [system]
-  return traceFrom(document({ property, model: system.name, steps: [], ...more }), all, sets.map(parseOverride))
+  return buildTrace(document({ property, model: system.name, steps: [], ...more }), all, sets.map(parseOverride))
 }
 
 const scenario = ({ name }: System, config: unknown, sets: readonly string[] = []) =>
-  scenarioOf(document({ model: name, about: "x", config }), systems, sets.map(parseOverride))
+  buildScenario(document({ model: name, about: "x", config }), systems, sets.map(parseOverride))
 
 const cluster = named("cluster")
 
@@ -68,7 +68,7 @@ describe("a trace that we write", () => {
     const trace = read(named(name), { config })
     const text = traceText(trace.data)
     expect(text.split("\n").length).toBeLessThan(35)
-    expect(traceFrom(parseText(text, "t.yaml"), systems, [], toyRoot()).config).toEqual(trace.config)
+    expect(buildTrace(parseText(text, "t.yaml"), systems, [], toyRoot()).config).toEqual(trace.config)
   })
 
   test("keeps its meaning when a default changes", () => {
@@ -76,7 +76,7 @@ describe("a trace that we write", () => {
     const text = traceText(read(system, {}).data)
     expect(text).toContain("baseline: defaults-2026\nconfig: {}\n")
     const changed = { ...system, config: (system.config as z.ZodObject).safeExtend({ replicas: z.int().default(2) }) }
-    expect(traceFrom(parseText(text, "t.yaml"), [changed]).config).toMatchObject({ replicas: 3 })
+    expect(buildTrace(parseText(text, "t.yaml"), [changed]).config).toMatchObject({ replicas: 3 })
     expect(read(changed, {}).config).toMatchObject({ replicas: 2 })
   })
 
@@ -84,13 +84,13 @@ describe("a trace that we write", () => {
     const system = { ...named("jugs", toySystems), name }
     const text = traceText(read(system, { config: { target: 2 } }).data)
     expect(text).toContain("baseline: none\nconfig:\n  sizes: { small: 3, big: 5 }\n  target: 2\n  pouring: allowed\n")
-    expect(traceFrom(parseText(text, "t.yaml"), [system]).config).toMatchObject({ target: 2 })
+    expect(buildTrace(parseText(text, "t.yaml"), [system]).config).toMatchObject({ target: 2 })
     expect(() => read(system, { baseline: "defaults-2026" })).toThrow("baseline: expected none, found defaults-2026")
   })
 
   test("takes the rules of another profile if that is set", () => {
     const { data } = read(cluster, { config: { kafka: { profile: "kafka-0.11" } } })
-    const { config } = traceFrom(parseText(traceText(data), "t.yaml"), systems, [parseOverride("kafka.profile=3.9")])
+    const { config } = buildTrace(parseText(traceText(data), "t.yaml"), systems, [parseOverride("kafka.profile=3.9")])
     expect(config).toEqual(scenario(cluster, { kafka: { profile: "3.9" } }).config)
   })
 })
@@ -101,7 +101,7 @@ test("a note says that a baseline outranks a profile, where the file does not sh
   const note = expect.stringMatching(/ and \d+ more from its baseline, .* use --set kafka.profile=kafka-2.0.$/)
   expect(read(cluster, byHand)).toMatchObject({ config: { kafka: { truncation: "fetch" } }, notes: [note] })
   expect(read(cluster, byHand, ["kafka.profile=kafka-2.0"]).notes).toEqual([])
-  expect(traceFrom(parseText(traceText(read(cluster, { config }).data), "t.yaml"), systems).notes).toEqual([])
+  expect(buildTrace(parseText(traceText(read(cluster, { config }).data), "t.yaml"), systems).notes).toEqual([])
 })
 
 test("an unknown baseline is refused with its place", () => {

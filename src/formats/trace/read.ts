@@ -1,15 +1,15 @@
 import { type Model, noDeadlockIn, type Property } from "../../engine/index.ts"
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { type Problem, refusal } from "../../support/problem.ts"
+import { type InputProblem, inputError } from "../../support/problem.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { readDocument, type SpecDocument } from "../../support/yaml/document.ts"
 import { replacedRules } from "../spec/extension.ts"
 import { notesOnNoEffect } from "../spec/no-effect.ts"
 import type { Override } from "../spec/overrides.ts"
-import { build, systemOf } from "../spec/scenario.ts"
+import { buildModelAndProperties, findSystem } from "../spec/scenario.ts"
 import type { System } from "../spec/system.ts"
-import { baselineFor } from "./baseline.ts"
+import { chooseBaseline } from "./baseline.ts"
 import { checkRequiredModule } from "./module.ts"
 import { readTraceConfig } from "./read-config.ts"
 import { type TraceData, traceSchema } from "./trace.ts"
@@ -43,26 +43,26 @@ export function readTrace(
   overrides: readonly Override[] = [],
   root = packageRoot,
 ): Trace {
-  return traceFrom(readDocument(file, "BAD_TRACE"), systems, overrides, root)
+  return buildTrace(readDocument(file, "BAD_TRACE"), systems, overrides, root)
 }
 
 /** The same for a document that has been read already. */
-export function traceFrom(
+export function buildTrace(
   document: SpecDocument,
   systems: readonly System[],
   overrides: readonly Override[] = [],
   root = packageRoot,
 ): Trace {
   const written = checkDocument(document, traceSchema, { code: "BAD_TRACE" })
-  const system = systemOf(document, systems, written.model, "BAD_TRACE")
+  const system = findSystem(document, systems, written.model, "BAD_TRACE")
   const { config, notes, isChosen, recorded } = readTraceConfig(document, written, system, systems, { overrides, root })
-  const data = { ...written, baseline: baselineFor(system.name, recorded), config: recorded as TraceData["config"] }
-  const { model, properties } = build(system, config, document, "BAD_TRACE")
+  const data = { ...written, baseline: chooseBaseline(system.name, recorded), config: recorded as TraceData["config"] }
+  const { model, properties } = buildModelAndProperties(system, config, document, "BAD_TRACE")
   checkRequiredModule(document, data, system, properties)
   const property = [...properties, noDeadlockIn(model)].find(({ name }) => name === data.property)
-  const problems = unknownActions(document, model, data)
+  const problems = findUnknownActions(document, model, data)
   if (property === undefined) problems.push(unknownProperty(document, properties, data.property))
-  if (property === undefined || problems.length > 0) throw refusal("BAD_TRACE", document.file, problems)
+  if (property === undefined || problems.length > 0) throw inputError("BAD_TRACE", document.file, problems)
   const idle = notesOnNoEffect(system, config, model, isChosen)
   const rules = replacedRules(system)
   const replaced = rules.length === 0 ? [] : [`With your rules: ${rules.join(", ")}`]
@@ -78,16 +78,16 @@ export function traceFrom(
   }
 }
 
-function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): Problem {
+function unknownProperty(document: SpecDocument, properties: readonly Property<object>[], found: string): InputProblem {
   const names = properties.map(({ name }) => name)
-  const says = `property: expected a known property, found ${found}${suggestion(found, names)}`
+  const says = `property: expected a known property, found ${found}${formatSuggestion(found, names)}`
   return { ...document.place(["property"]), says }
 }
 
-function unknownActions(document: SpecDocument, model: Model<object>, data: TraceData): Problem[] {
+function findUnknownActions(document: SpecDocument, model: Model<object>, data: TraceData): InputProblem[] {
   const names = model.actions.map(({ name }) => name)
-  const problem = (part: "steps" | "healing", index: number, action: string): Problem => {
-    const says = `expected an action of the model, found ${action}${suggestion(action, names)}`
+  const problem = (part: "steps" | "healing", index: number, action: string): InputProblem => {
+    const says = `expected an action of the model, found ${action}${formatSuggestion(action, names)}`
     return { ...document.place([part, index, "action"]), says: `${part}.${index}.action: ${says}` }
   }
   const unknown = (["steps", "healing"] as const).flatMap((part) =>

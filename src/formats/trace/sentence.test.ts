@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { sentence } from "./sentence.ts"
+import { formatSentence } from "./sentence.ts"
 
 test.each([
   [["broker 1", "copies r1"], ["broker 3", "copies r1"], "brokers 1 and 3 copy r1"],
@@ -19,5 +19,5 @@ test.each([
   ],
 ])("%s and %s: %s", (...all) => {
   const happenings = all.slice(0, -1).map(([who = "", does = ""]) => ({ who, does }))
-  expect(sentence(happenings)).toBe(all.at(-1))
+  expect(formatSentence(happenings)).toBe(all.at(-1))
 })

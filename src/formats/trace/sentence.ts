@@ -1,53 +1,53 @@
 import type { Happening } from "../../engine/index.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { listed } from "../../support/text.ts"
+import { groupBy } from "../../support/collections.ts"
+import { formatList } from "../../support/text.ts"
 
 /** What happened, as one sentence: `brokers 1 and 3 copy r1; broker 2 crashes and leaves the ISR`. */
-export function sentence(happenings: readonly Happening[]): string {
+export function formatSentence(happenings: readonly Happening[]): string {
   const implied = new Set(happenings.flatMap(({ implies = [] }) => implies))
-  const told = happenings.filter(({ who, does }) => !implied.has(`${who} ${does}`))
-  const clauses: { readonly subject: string; readonly deeds: string[] }[] = []
-  for (const [does, same] of groupedBy(told, ({ does }) => does)) {
+  const shown = happenings.filter(({ who, does }) => !implied.has(`${who} ${does}`))
+  const clauses: { readonly subject: string; readonly predicates: string[] }[] = []
+  for (const [does, same] of groupBy(shown, ({ does }) => does)) {
     const who = [...new Set(same.map((one) => one.who))]
-    const subject = together(who)
-    const deed = who.length > 1 ? pluralOf(does) : does
+    const subject = joinSubjects(who)
+    const predicate = who.length > 1 ? pluralise(does) : does
     const last = clauses.at(-1)
     // A predicate that has a clause of its own cannot go on with "and".
-    if (last?.subject === subject && !hasClause(last.deeds.at(-1) ?? "")) last.deeds.push(deed)
-    else clauses.push({ subject, deeds: [deed] })
+    if (last?.subject === subject && !hasClause(last.predicates.at(-1) ?? "")) last.predicates.push(predicate)
+    else clauses.push({ subject, predicates: [predicate] })
   }
-  return clauses.map(({ subject, deeds }) => `${subject} ${listed(joined(deeds))}`).join("; ")
+  return clauses.map(({ subject, predicates }) => `${subject} ${formatList(mergePredicates(predicates))}`).join("; ")
 }
 
-const hasClause = (deed: string): boolean => deed.replaceAll(/\(.*?\)/g, "").includes(", ")
+const hasClause = (predicate: string): boolean => predicate.replaceAll(/\(.*?\)/g, "").includes(", ")
 
 /** Neighbours share their object, or a verb of receiving: `logs and applies r1`, `gets the replicas 1,2 and epoch 1`. */
-function joined(deeds: readonly string[]): readonly string[] {
+function mergePredicates(predicates: readonly string[]): readonly string[] {
   const all: { readonly verbs: string[]; readonly objects: string[] }[] = []
-  for (const deed of deeds) {
-    const [verb = "", ...rest] = deed.split(" ")
+  for (const predicate of predicates) {
+    const [verb = "", ...rest] = predicate.split(" ")
     const object = rest.join(" ")
     const last = all.at(-1)
     if (last?.objects.join() === object) last.verbs.push(verb)
     else if (last?.verbs.join() === verb && /^(gets?|receives?|miss(es)?)$/.test(verb)) last.objects.push(object)
     else all.push({ verbs: [verb], objects: [object] })
   }
-  return all.map(({ verbs, objects }) => `${listed(verbs)} ${listed(objects)}`.trimEnd())
+  return all.map(({ verbs, objects }) => `${formatList(verbs)} ${formatList(objects)}`.trimEnd())
 }
 
 /** `broker 1`, `broker 3` → `brokers 1 and 3`; but `ZooKeeper 1 and 3`. */
-export function together(who: readonly string[]): string {
+export function joinSubjects(who: readonly string[]): string {
   const kinds = new Set(who.map((one) => one.slice(0, Math.max(one.lastIndexOf(" "), 0))))
   const [kind = ""] = kinds
-  if (who.length < 2 || kinds.size > 1 || kind === "") return listed(who)
+  if (who.length < 2 || kinds.size > 1 || kind === "") return formatList(who)
   const plural = /^[A-Z]/.test(kind) ? kind : `${kind}s`
-  return `${plural} ${listed(who.map((one) => one.slice(kind.length + 1)).toSorted())}`
+  return `${plural} ${formatList(who.map((one) => one.slice(kind.length + 1)).toSorted())}`
 }
 
 const irregular: Readonly<Record<string, string>> = { is: "are", has: "have", does: "do" }
 
 /** A verb in the third person, and the rest, for several: `copies r1` → `copy r1`. */
-function pluralOf(does: string): string {
+function pluralise(does: string): string {
   const [verb = "", ...rest] = does.split(" ")
   const regular = verb.endsWith("ies") ? `${verb.slice(0, -3)}y` : verb.replace(/(?<=sh|ch|ss|x|o)es$|s$/, "")
   return [irregular[verb] ?? regular, ...rest.map((word) => (word === "its" ? "their" : word))].join(" ")

@@ -1,9 +1,9 @@
 import type { Step } from "../../engine/index.ts"
-import { textOf } from "../../support/text.ts"
+import { formatData } from "../../support/text.ts"
 import type { TraceStep } from "./trace.ts"
 
 /** The steps of a trace by name, numbered, a line each, with their changes below if they have any. */
-export function stepLines(
+export function formatStepLines(
   steps: readonly TraceStep[],
   {
     from = 1,
@@ -13,15 +13,15 @@ export function stepLines(
   const digits = String(from + steps.length - 1).length
   const indent = " ".repeat(digits + 6)
   return steps.flatMap((step, index) => [
-    `${String(from + index).padStart(digits + 2)}. ${stepText(step)}`,
+    `${String(from + index).padStart(digits + 2)}. ${formatTraceStep(step)}`,
     ...Object.entries(step.changes ?? {}).map(([path, change]) => faint(`${indent}${path}: ${change}`)),
   ])
 }
 
 /** A step in words: `CrashBroker broker 1`. */
-export function stepText({ action, choice }: Step): string {
+export function formatTraceStep({ action, choice }: Step): string {
   if (choice === null || choice === undefined) return action
-  if (typeof choice !== "object" || Array.isArray(choice)) return `${action} ${textOf(choice)}`
-  const parts = Object.entries(choice).map(([name, value]) => `${name} ${textOf(value)}`)
+  if (typeof choice !== "object" || Array.isArray(choice)) return `${action} ${formatData(choice)}`
+  const parts = Object.entries(choice).map(([name, value]) => `${name} ${formatData(value)}`)
   return [action, parts.join(", ")].filter((part) => part !== "").join(" ")
 }

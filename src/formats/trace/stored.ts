@@ -5,8 +5,8 @@ import { cached } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { checkDocument } from "../../support/validate.ts"
 import { parseFile } from "../../support/yaml/document.ts"
-import { completed, valuesOf } from "./baseline.ts"
-import { shippedTraces } from "./find-trace.ts"
+import { fillDefaults, readBaselineValues } from "./baseline.ts"
+import { listShippedTraces } from "./find-trace.ts"
 import { newestBaseline, traceSchema } from "./trace.ts"
 
 /** A counterexample that comes with the package, without a model. */
@@ -22,8 +22,8 @@ const fileOf = (name: string): string => join(packageRoot, "traces", `${name}.ya
 export const hasStoredTrace = (name: string): boolean => existsSync(fileOf(name))
 
 /** The names of the stored traces of a model, sorted. */
-export const storedTraceNames = (model: string): readonly string[] =>
-  shippedTraces(packageRoot)
+export const listStoredTraces = (model: string): readonly string[] =>
+  listShippedTraces(packageRoot)
     .map((file) => file.replace(/\.yaml$/, ""))
     .filter((name) => /^model: (\S+)/m.exec(readFileSync(fileOf(name), "latin1"))?.[1] === model)
     .sort()
@@ -39,5 +39,12 @@ function parse(name: string): StoredTrace {
   const file = fileOf(name)
   const document = parseFile(readFileSync(file, "utf8").replace(changes, ""), file, "BAD_TRACE")
   const { model, config = {}, property, steps, healing = [], loop = [] } = checkDocument(document, traceSchema)
-  return { name, config: completed(config, valuesOf(newestBaseline, model, config)), property, steps, healing, loop }
+  return {
+    name,
+    config: fillDefaults(config, readBaselineValues(newestBaseline, model, config)),
+    property,
+    steps,
+    healing,
+    loop,
+  }
 }

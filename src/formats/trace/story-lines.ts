@@ -1,6 +1,6 @@
 import type { Summary } from "../../engine/index.ts"
-import { counted, wrapped } from "../../support/text.ts"
-import type { StoryLine, TraceStory } from "./story.ts"
+import { formatCount, wrapText } from "../../support/text.ts"
+import type { TimelineLine, TraceTimeline } from "./story.ts"
 
 /** Colours for parts of a line. */
 export interface Emphasis {
@@ -9,7 +9,7 @@ export interface Emphasis {
   readonly bad: (text: string) => string
 }
 
-export interface StoryLook {
+export interface TimelineStyle {
   readonly width: number
   readonly emphasis: Emphasis
   /** Whether the property is violated; the timeline of a fixed trace has no line that violates it. */
@@ -19,53 +19,58 @@ export interface StoryLook {
 }
 
 /** The least width of the text. Columns that leave it less are left out, the last ones first. */
-const textLeast = 30
+const textWidthMin = 30
 /** A timeline with many words gets up to this width before any column does, to keep its text near `linesWanted` lines. */
-const textRoomy = 48
+const textWidthPreferred = 48
 const linesWanted = 18
 /** The greatest width of the text, so that the columns stay near it. */
-const textMost = 60
+const textWidthMax = 60
 /** Lines of healing that are shown: the first and the last ones. */
-const healingMost = 16
+const healingLinesMax = 16
 
 /** A trace as a table: what happens, and a column for each part of the summary. */
-export function storyLines(story: TraceStory, look: StoryLook): readonly string[] {
-  const healing = shortened(story.healing)
-  const lines = [...story.steps, ...healing, ...story.loop]
-  const told = [...story.steps, ...story.healing, ...story.loop].map(({ summary }) => summary)
-  const rows = [story.start, ...told, story.end]
-  const { shown, constant } = columnsOf(rows, story.subjects)
-  const table = layout(lines, rows, shown, look)
-  const hasLoop = story.loop.length > 0
-  const isAboutHealing = story.isHealed || hasLoop
-  const part = (some: readonly StoryLine[], isBreaking: boolean): readonly string[] =>
+export function formatTimeline(timeline: TraceTimeline, style: TimelineStyle): readonly string[] {
+  const healing = elideMiddle(timeline.healing)
+  const lines = [...timeline.steps, ...healing, ...timeline.loop]
+  const summaries = [...timeline.steps, ...timeline.healing, ...timeline.loop].map(({ summary }) => summary)
+  const rows = [timeline.start, ...summaries, timeline.end]
+  const { shown, constant } = selectColumns(rows, timeline.subjects)
+  const table = layout(lines, rows, shown, style)
+  const hasLoop = timeline.loop.length > 0
+  const isAboutHealing = timeline.isHealed || hasLoop
+  const part = (some: readonly TimelineLine[], isBreaking: boolean): readonly string[] =>
     some.flatMap((line, index) => table.line(line, isBreaking && index === some.length - 1))
-  const isBrokenAtStart = look.isBroken && story.steps.length === 0 && !isAboutHealing
+  const isBrokenAtStart = style.isBroken && timeline.steps.length === 0 && !isAboutHealing
   return [
     ...table.head,
-    ...(table.head.length > 0 || isBrokenAtStart ? table.row("", "at the start", story.start, isBrokenAtStart) : []),
-    ...part(story.steps, look.isBroken && !isAboutHealing),
+    ...(table.head.length > 0 || isBrokenAtStart ? table.row("", "at the start", timeline.start, isBrokenAtStart) : []),
+    ...part(timeline.steps, style.isBroken && !isAboutHealing),
     ...(isAboutHealing ? ["  Faults stop here. The system continues on its own:"] : []),
     ...part(healing, false),
-    ...(hasLoop ? ["  These steps repeat forever:", ...part(story.loop, look.isBroken)] : []),
-    ...(isAboutHealing && !hasLoop ? table.row("", endingOf(look), story.end, look.isBroken) : []),
-    ...(constant === "" ? [] : wrapped(`Unchanged: ${constant}`, look.width, "  ").map(look.emphasis.faint)),
+    ...(hasLoop ? ["  These steps repeat forever:", ...part(timeline.loop, style.isBroken)] : []),
+    ...(isAboutHealing && !hasLoop ? table.row("", describeEnding(style), timeline.end, style.isBroken) : []),
+    ...(constant === "" ? [] : wrapText(`Unchanged: ${constant}`, style.width, "  ").map(style.emphasis.faint)),
   ]
 }
 
 /** Where the property is violated, and why. */
-export const findingLines = ({ place, reasons }: Pick<TraceStory, "place" | "reasons">, width: number): string[] => [
-  ...(place === "" ? [] : wrapped(`Where: ${place}`, width, "  ", "    ")),
-  ...(reasons.length === 0 ? [] : wrapped(`Why: ${reasons.join(" ")}`, width, "  ", "    ")),
+export const formatWhereAndWhy = (
+  { place, reasons }: Pick<TraceTimeline, "place" | "reasons">,
+  width: number,
+): string[] => [
+  ...(place === "" ? [] : wrapText(`Where: ${place}`, width, "  ", "    ")),
+  ...(reasons.length === 0 ? [] : wrapText(`Why: ${reasons.join(" ")}`, width, "  ", "    ")),
 ]
 
-const endingOf = ({ unsettledAfter }: StoryLook): string =>
-  unsettledAfter === undefined ? "nothing more happens" : `after ${counted(unsettledAfter, "step")} it has not settled`
+const describeEnding = ({ unsettledAfter }: TimelineStyle): string =>
+  unsettledAfter === undefined
+    ? "nothing more happens"
+    : `after ${formatCount(unsettledAfter, "step")} it has not settled`
 
 /** Long healing without its middle. */
-function shortened(lines: readonly StoryLine[]): readonly StoryLine[] {
-  if (lines.length <= healingMost) return lines
-  const half = healingMost / 2
+function elideMiddle(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  if (lines.length <= healingLinesMax) return lines
+  const half = healingLinesMax / 2
   const first = lines[half]
   const last = lines.at(-half)
   if (first === undefined || last === undefined) return lines
@@ -74,7 +79,7 @@ function shortened(lines: readonly StoryLine[]): readonly StoryLine[] {
 }
 
 /** The columns that change, with all of the same kind: if one broker changes, all brokers. So does a subject. The rest is said once. */
-function columnsOf(
+function selectColumns(
   rows: readonly Summary[],
   subjects: readonly string[],
 ): { readonly shown: readonly string[]; readonly constant: string } {
@@ -91,21 +96,21 @@ function columnsOf(
 interface Table {
   readonly head: readonly string[]
   readonly row: (number: string, says: string, summary: Summary, isBreaking: boolean) => readonly string[]
-  readonly line: (line: StoryLine, isBreaking: boolean) => readonly string[]
+  readonly line: (line: TimelineLine, isBreaking: boolean) => readonly string[]
 }
 
 /** Chooses the columns that fit beside the text. */
 function layout(
-  lines: readonly StoryLine[],
+  lines: readonly TimelineLine[],
   rows: readonly Summary[],
   shown: readonly string[],
-  { width, emphasis }: StoryLook,
+  { width, emphasis }: TimelineStyle,
 ): Table {
   const widthOf = (name: string): number => Math.max(name.length, ...rows.map((row) => (row[name] ?? "").length)) + 2
-  const numbers = Math.max(...lines.map((line) => numberText(line).length), 0) + 2
+  const numbers = Math.max(...lines.map((line) => formatStepRange(line).length), 0) + 2
   const columns: string[] = []
   const wordy = Math.ceil(lines.reduce((sum, { says }) => sum + says.length, 0) / linesWanted)
-  const least = Math.max(textLeast, Math.min(wordy, textRoomy))
+  const least = Math.max(textWidthMin, Math.min(wordy, textWidthPreferred))
   let left = width - 2 - numbers - least
   for (const name of shown) {
     if (widthOf(name) > left) break
@@ -113,10 +118,10 @@ function layout(
     left -= widthOf(name)
   }
   const longest = Math.max(...lines.map(({ says }) => says.length), "nothing more happens".length)
-  const most = columns.length === 0 ? width : textMost
+  const most = columns.length === 0 ? width : textWidthMax
   const textWidth = Math.min(longest + 2, least + left, most)
   const row: Table["row"] = (number, says, summary, isBreaking) => {
-    const [first = "", ...rest] = wrapped(says, textWidth - 2)
+    const [first = "", ...rest] = wrapText(says, textWidth - 2)
     const cells = columns.map((name) => (summary[name] ?? "").padEnd(widthOf(name))).join("")
     const text = `${number.padEnd(numbers)}${first.padEnd(textWidth)}${cells}`.trimEnd()
     return [
@@ -125,13 +130,13 @@ function layout(
     ]
   }
   /** The further lines of a step have no number. */
-  const goesOn = (line: StoryLine): boolean => lines[lines.indexOf(line) - 1]?.last === line.last
+  const goesOn = (line: TimelineLine): boolean => lines[lines.indexOf(line) - 1]?.last === line.last
   const heads = Object.fromEntries(columns.map((name) => [name, name]))
   return {
     head: columns.length === 0 ? [] : row("", "", heads, false).map(emphasis.faint),
     row,
-    line: (line, isBreaking) => row(goesOn(line) ? "" : numberText(line), line.says, line.summary, isBreaking),
+    line: (line, isBreaking) => row(goesOn(line) ? "" : formatStepRange(line), line.says, line.summary, isBreaking),
   }
 }
 
-const numberText = ({ first, last }: StoryLine): string => (first === last ? `${first}` : `${first}–${last}`)
+const formatStepRange = ({ first, last }: TimelineLine): string => (first === last ? `${first}` : `${first}–${last}`)

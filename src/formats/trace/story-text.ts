@@ -1,7 +1,7 @@
 import type { Model, Violation } from "../../engine/index.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { storyOf } from "./story.ts"
-import { findingLines, storyLines } from "./story-lines.ts"
+import { buildTimeline } from "./story.ts"
+import { formatTimeline, formatWhereAndWhy } from "./story-lines.ts"
 
 const plain = (text: string): string => text
 
@@ -20,7 +20,7 @@ export function storyText<S extends object>(model: Model<S>, violation: Violatio
     )
   const { unsettledAfter } = violation
   const emphasis = { strong: plain, faint: plain, bad: plain }
-  const story = storyOf(model, violation)
-  const table = storyLines(story, { width, emphasis, isBroken: true, unsettledAfter })
-  return [...table, ...findingLines(story, width)].join("\n")
+  const timeline = buildTimeline(model, violation)
+  const table = formatTimeline(timeline, { width, emphasis, isBroken: true, unsettledAfter })
+  return [...table, ...formatWhereAndWhy(timeline, width)].join("\n")
 }

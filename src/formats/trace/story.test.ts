@@ -5,20 +5,20 @@ import { systems } from "../../../properties/systems.ts"
 import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readTrace } from "./read.ts"
-import { storyOf, type TraceStory } from "./story.ts"
-import { storyLines } from "./story-lines.ts"
+import { buildTimeline, type TraceTimeline } from "./story.ts"
+import { formatTimeline } from "./story-lines.ts"
 
 const plain = (text: string): string => text
 const emphasis = { strong: plain, faint: plain, bad: plain }
 
-function storyIn(name: string): TraceStory {
+function storyIn(name: string): TraceTimeline {
   const { model, data } = readTrace(join(packageRoot, "traces", name), systems)
   const { steps, healing, loop, where = {} } = data
-  return storyOf(model, { steps, healing, loop, where })
+  return buildTimeline(model, { steps, healing, loop, where })
 }
 
 const story = (name: string, width: number): readonly string[] =>
-  storyLines(storyIn(name), { width, emphasis, isBroken: true })
+  formatTimeline(storyIn(name), { width, emphasis, isBroken: true })
 
 const files = readdirSync(join(packageRoot, "traces"), { recursive: true, encoding: "utf8" }).filter((file) =>
   file.endsWith(".yaml"),
@@ -93,7 +93,7 @@ describe("the story of a trace", () => {
       const trace = storyIn(file)
       const last = [...trace.steps, ...trace.healing, ...trace.loop].at(-1)?.last ?? 0
       for (const width of [80, 120]) {
-        const lines = storyLines(trace, { width, emphasis, isBroken: true })
+        const lines = formatTimeline(trace, { width, emphasis, isBroken: true })
         expect([file, lines.filter((line) => line.length > width)]).toEqual([file, []])
         expect([file, lines.filter((line) => line.startsWith("✗")).length]).toEqual([file, 1])
         if (last <= 15) expect([file, lines.length <= 32]).toEqual([file, true])

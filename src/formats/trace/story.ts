@@ -1,11 +1,11 @@
 import { type Happening, initialState, type Model, type Step, type Summary, type Where } from "../../engine/index.ts"
-import { groupedBy } from "../../support/collections.ts"
-import { changesBetween, inShort } from "./changes.ts"
+import { groupBy } from "../../support/collections.ts"
+import { diffStates, inShort } from "./changes.ts"
 import { withLateMessages } from "./late-messages.ts"
-import { isMajor, type Moment, momentsOf } from "./moments.ts"
-import { sentence } from "./sentence.ts"
-import { stepText } from "./steps.ts"
-import { whereText } from "./where.ts"
+import { isMajor, splitTrace, type TraceMoment } from "./moments.ts"
+import { formatSentence } from "./sentence.ts"
+import { formatTraceStep } from "./steps.ts"
+import { formatWhere } from "./where.ts"
 
 /** The steps of a trace and, for a liveness property, the steps that follow once faults have stopped. */
 export interface TraceParts {
@@ -18,7 +18,7 @@ export interface TraceParts {
 }
 
 /** One line of a timeline: some steps, and a summary of the state after them. */
-export interface StoryLine {
+export interface TimelineLine {
   /** Numbers of the first and the last of the steps. */
   readonly first: number
   readonly last: number
@@ -29,11 +29,11 @@ export interface StoryLine {
 }
 
 /** A trace in as few lines as a reader needs. */
-export interface TraceStory {
+export interface TraceTimeline {
   readonly start: Summary
-  readonly steps: readonly StoryLine[]
-  readonly healing: readonly StoryLine[]
-  readonly loop: readonly StoryLine[]
+  readonly steps: readonly TimelineLine[]
+  readonly healing: readonly TimelineLine[]
+  readonly loop: readonly TimelineLine[]
   readonly end: Summary
   /** Whether the timeline continues after faults have stopped, even if nothing more happens. */
   readonly isHealed: boolean
@@ -49,18 +49,18 @@ export interface TraceStory {
 const healingMax = 100
 
 /** Builds the timeline of a trace from the `story` of its model; without one, every step has a line with what it changed. */
-export function storyOf<S extends object>(model: Model<S>, parts: TraceParts): TraceStory {
+export function buildTimeline<S extends object>(model: Model<S>, parts: TraceParts): TraceTimeline {
   const { story } = model
   const { steps, where, loop = [], property = "" } = parts
   const healing = (parts.healing ?? []).slice(0, loop.length > 0 ? undefined : healingMax)
-  const moments = withLateMessages(model, momentsOf(model, [...steps, ...healing, ...loop], where), where)
-  const byStep = [...groupedBy(moments, ({ number }) => number).values()]
+  const moments = withLateMessages(model, splitTrace(model, [...steps, ...healing, ...loop], where), where)
+  const byStep = [...groupBy(moments, ({ number }) => number).values()]
   const summary = (state: S): Summary => story?.summary(state, where) ?? {}
-  const lines = (from: number, count: number, isNeeded: (index: number) => boolean): readonly StoryLine[] => {
+  const lines = (from: number, count: number, isNeeded: (index: number) => boolean): readonly TimelineLine[] => {
     const some = byStep.slice(from, from + count)
     if (story === undefined) return some.map(([moment]) => plainLine(moment))
-    return linesOf(
-      some.flatMap((ofStep, index) => rowsOf(ofStep, isNeeded(index))),
+    return mergeRows(
+      some.flatMap((ofStep, index) => buildRows(ofStep, isNeeded(index))),
       from + 1,
       summary,
     )
@@ -73,26 +73,32 @@ export function storyOf<S extends object>(model: Model<S>, parts: TraceParts): T
     loop: lines(steps.length + healing.length, loop.length, () => true),
     end: summary(end),
     isHealed: parts.healing !== undefined,
-    subjects: Object.entries(where).map(([name, value]) => whereText({ [name]: value })),
-    place: story?.place?.(end, where, property) ?? whereText(where),
+    subjects: Object.entries(where).map(([name, value]) => formatWhere({ [name]: value })),
+    place: story?.place?.(end, where, property) ?? formatWhere(where),
     reasons: story?.reasons?.(end, where, property, parts.healing !== undefined || loop.length > 0) ?? [],
     legend: story?.legend,
   }
 }
 
-function plainLine<S>({ number, step, before, after }: Moment<S>): StoryLine {
-  const changes = Object.entries(changesBetween(before, after, inShort)).map(([path, change]) => `${path} ${change}`)
-  return { first: number, last: number, says: `${stepText(step)}: ${changes.join(", ")}`, summary: {}, isMinor: false }
+function plainLine<S>({ number, step, before, after }: TraceMoment<S>): TimelineLine {
+  const changes = Object.entries(diffStates(before, after, inShort)).map(([path, change]) => `${path} ${change}`)
+  return {
+    first: number,
+    last: number,
+    says: `${formatTraceStep(step)}: ${changes.join(", ")}`,
+    summary: {},
+    isMinor: false,
+  }
 }
 
 /** What a line tells, and the last of its moments. */
 interface Row<S> {
   readonly happenings: readonly Happening[]
-  readonly end: Moment<S>
+  readonly end: TraceMoment<S>
 }
 
 /** A step gets a row for each leader change (`isTurn`). If only minor things happen in it, it gets none, unless it is needed. */
-function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: boolean): readonly Row<S>[] {
+function buildRows<S>(moments: readonly [TraceMoment<S>, ...TraceMoment<S>[]], isNeeded: boolean): readonly Row<S>[] {
   const hasTurn = (happenings: readonly Happening[]): boolean => happenings.some(({ isTurn }) => isTurn)
   const rows: Row<S>[] = []
   for (const end of moments) {
@@ -106,7 +112,7 @@ function rowsOf<S>(moments: readonly [Moment<S>, ...Moment<S>[]], isNeeded: bool
 }
 
 /** Steps without a row share the line of the next row. Neighbours in which the same thing happened share one too. */
-function linesOf<S>(rows: readonly Row<S>[], from: number, summary: (state: S) => Summary): readonly StoryLine[] {
+function mergeRows<S>(rows: readonly Row<S>[], from: number, summary: (state: S) => Summary): readonly TimelineLine[] {
   const merged: Row<S>[] = []
   for (const row of rows) {
     const happenings = [...(merged.at(-1)?.happenings ?? []), ...row.happenings]
@@ -116,7 +122,7 @@ function linesOf<S>(rows: readonly Row<S>[], from: number, summary: (state: S) =
   return merged.map(({ happenings, end }, index) => ({
     first: Math.min((merged[index - 1]?.end.number ?? from - 1) + 1, end.number),
     last: end.number,
-    says: happenings.length === 0 ? stepText(end.step) : sentence(happenings),
+    says: happenings.length === 0 ? formatTraceStep(end.step) : formatSentence(happenings),
     summary: summary(end.after),
     isMinor: !happenings.some(isMajor),
   }))

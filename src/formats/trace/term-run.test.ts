@@ -4,14 +4,14 @@ import { systems } from "../../../properties/systems.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import { readRules } from "../spec/rules.ts"
 import { readTerms } from "../spec/terms.ts"
-import { runOf } from "./term-run.ts"
+import { runTermExample } from "./term-run.ts"
 
 const terms = readTerms(join(packageRoot, "spec/terms"))
 const rules = readRules(join(packageRoot, "spec/rules")).map(({ id }) => id)
 
 describe.each(terms)("$term", (term) => {
   test("has a run in which every event is possible", () => {
-    expect(runOf(term, systems).steps.length).toBeGreaterThan(term.events.length)
+    expect(runTermExample(term, systems).steps.length).toBeGreaterThan(term.events.length)
   })
 
   test("names rules that exist, and has two sentences", () => {
@@ -23,5 +23,5 @@ describe.each(terms)("$term", (term) => {
 test("an event that is not possible is named with its line", () => {
   const [term] = terms
   const wrong = { ...term, events: [{ action: "CrashBroker", choice: { broker: 99 } }] } as (typeof terms)[number]
-  expect(() => runOf(wrong, systems)).toThrow(/:\d+:\d+: events: CrashBroker is not possible there/)
+  expect(() => runTermExample(wrong, systems)).toThrow(/:\d+:\d+: events: CrashBroker is not possible there/)
 })

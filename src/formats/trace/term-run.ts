@@ -1,25 +1,25 @@
 import { runFairly } from "../../engine/healing.ts"
 import { enabledSteps, initialState, type Model, replay, type Step } from "../../engine/index.ts"
-import { refusal } from "../../support/problem.ts"
-import { configurationOf } from "../spec/configuration.ts"
+import { inputError } from "../../support/problem.ts"
+import { readPlainConfiguration } from "../spec/configuration.ts"
 import type { System } from "../spec/system.ts"
-import type { Term } from "../spec/terms.ts"
+import type { ExplainedTerm } from "../spec/terms.ts"
 
 /** More than any of these runs takes to come to rest. */
 const stepsMax = 5_000
 
 /** The model of a term's run, and its steps. Fails with BAD_SPEC where an event is not possible. */
-export function runOf(
-  term: Term,
+export function runTermExample(
+  term: ExplainedTerm,
   systems: readonly System[],
 ): { readonly model: Model<object>; readonly steps: readonly Step[] } {
   const { document, events } = term
   const system = systems.find(({ name }) => name === term.model)
   if (system === undefined)
-    throw refusal("BAD_SPEC", document.file, [
+    throw inputError("BAD_SPEC", document.file, [
       { ...document.place(["model"]), says: `model: there is no ${term.model}` },
     ])
-  const model = system.model(configurationOf(document, system, systems, {}))
+  const model = system.model(readPlainConfiguration(document, system, systems, {}))
   const own = model.actions.filter(({ kind }) => kind === "protocol")
   const steps: Step[] = []
   // The first event can be one that would happen on its own.
@@ -32,7 +32,7 @@ export function runOf(
   for (const [index, { action, choice, until }] of events.entries()) {
     const run = replay({ ...model, initial: state }, [{ action, choice }])
     if (run.kind === "refused")
-      throw refusal("BAD_SPEC", document.file, [
+      throw inputError("BAD_SPEC", document.file, [
         { ...document.place(["events", index]), says: `events: ${action} is not possible there: ${run.refusal.why}` },
       ])
     const isPossible = (now: object): boolean => enabledSteps(model, now).some((step) => step.action === until)

@@ -6,16 +6,16 @@ import { jugs, toySystems } from "../../../test/toy-systems.ts"
 import { exhaustive } from "../../engine/index.ts"
 import { parseText } from "../../support/yaml/document.ts"
 import { parseOverride } from "../spec/overrides.ts"
-import { scenarioOf } from "../spec/scenario.ts"
+import { buildScenario } from "../spec/scenario.ts"
 import { judgeTrace } from "./judge.ts"
-import { readTrace, traceFrom } from "./read.ts"
-import { stepLines } from "./steps.ts"
+import { buildTrace, readTrace } from "./read.ts"
+import { formatStepLines } from "./steps.ts"
 import type { TraceData } from "./trace.ts"
 import { traceOf } from "./violation.ts"
 import { saveTrace, traceText } from "./write.ts"
 
 function found(text: string): TraceData {
-  const scenario = scenarioOf(parseText(text, "s.yaml"), toySystems)
+  const scenario = buildScenario(parseText(text, "s.yaml"), toySystems)
   const report = exhaustive(scenario.model, scenario.properties)
   if (report.violation === undefined) throw new Error("nothing was found")
   return traceOf(scenario, report, report.violation)
@@ -24,7 +24,7 @@ function found(text: string): TraceData {
 const fourGallons = found("model: jugs\nabout: x\n")
 const darkness = found("model: lamp\nabout: x\nconfig: { repair: off }\n")
 const again = (data: TraceData, ...sets: readonly string[]) =>
-  traceFrom(parseText(traceText(data), "t.yaml", "BAD_TRACE"), toySystems, sets.map(parseOverride))
+  buildTrace(parseText(traceText(data), "t.yaml", "BAD_TRACE"), toySystems, sets.map(parseOverride))
 
 test("a trace in a file is the trace that was written, and complete without its scenario", () => {
   expect(again(fourGallons).data).toEqual(fourGallons)
@@ -81,7 +81,7 @@ test("a trace tells its story to somebody who opens the file", () => {
 })
 
 test("the steps of a trace are numbered, with what each changed below it", () => {
-  const lines = stepLines(fourGallons.steps)
+  const lines = formatStepLines(fourGallons.steps)
   expect(lines.slice(0, 2)).toEqual(["  1. Fill jug big", "       big: 0 → 5"])
 })
 
@@ -174,7 +174,7 @@ test.each([
   ],
 ])("%s is refused with its place", (_name, changed, says) => {
   expect(changed).not.toBe(text)
-  const read = () => traceFrom(parseText(changed, "t.yaml"), toySystems)
+  const read = () => buildTrace(parseText(changed, "t.yaml"), toySystems)
   for (const part of says) expect(read).toThrow(part)
   expect(read).toThrow(/^t\.yaml:\d+:\d+: /)
 })

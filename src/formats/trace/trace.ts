@@ -86,4 +86,4 @@ export type TraceData = z.infer<typeof traceSchema>
 export type TraceStep = TraceData["steps"][number]
 
 /** How a trace was found. */
-export type Found = z.infer<typeof foundSchema>
+export type TraceProvenance = z.infer<typeof foundSchema>

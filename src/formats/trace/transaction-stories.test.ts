@@ -4,12 +4,12 @@ import { expect, test } from "vitest"
 import { systems } from "../../../properties/systems.ts"
 import { sample } from "../../../test/thorough.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import { pictureOf } from "../picture/picture.ts"
+import { drawDiagram } from "../picture/picture.ts"
 import { readTerms } from "../spec/terms.ts"
 import { readTrace } from "./read.ts"
-import { storyOf } from "./story.ts"
-import { runOf } from "./term-run.ts"
-import { whereText } from "./where.ts"
+import { buildTimeline } from "./story.ts"
+import { runTermExample } from "./term-run.ts"
+import { formatWhere } from "./where.ts"
 
 const folder = join(packageRoot, "traces")
 
@@ -18,7 +18,7 @@ function told(file: string) {
   const { where = {} } = data
   const healing = property.kind === "afterHealing" ? (data.healing ?? []) : undefined
   const parts = { ...data, healing, where }
-  const story = storyOf(model, parts)
+  const story = buildTimeline(model, parts)
   const lines = [...story.steps, ...story.healing, ...story.loop]
   return { ...story, model, parts, lines, text: lines.map(({ says }) => says).join("\n"), why: story.reasons.join(" ") }
 }
@@ -50,7 +50,7 @@ test.each([
 
 test("a picture has the lanes of roles, and draws a late request where it is sent and where it arrives", () => {
   const { model, parts } = bug("KAFKA-17754")
-  const { lanes, steps } = pictureOf(model, parts)
+  const { lanes, steps } = drawDiagram(model, parts)
   expect(lanes).toEqual(["producer 1", "coordinator", "orders-0"])
   expect(steps.flatMap(({ arrows }) => arrows.flatMap(({ late }) => late?.end ?? []))).toEqual(["sent", "arrived"])
 })
@@ -61,8 +61,8 @@ test.each([
 ])("the run of the term %s shows what a consumer gets", (name, reads) => {
   const runs = readTerms(join(packageRoot, "spec/terms")).filter(({ term }) => term === name)
   const lines = runs
-    .map((term) => runOf(term, systems))
-    .flatMap(({ model, steps }) => storyOf(model, { steps, where: {} }).steps)
+    .map((term) => runTermExample(term, systems))
+    .flatMap(({ model, steps }) => buildTimeline(model, { steps, where: {} }).steps)
   expect(lines.flatMap(({ says }) => /offset \d+, and gets .*/.exec(says) ?? [])).toEqual(reads)
 })
 
@@ -77,6 +77,6 @@ test("the story of every trace of transactions uses words, has no broker 0, and 
     const isRaw = (text: string): boolean =>
       /undefined|null|NaN|[{}]|(broker|coordinator) 0/.test(text) ||
       model.actions.some(({ name }) => text.startsWith(name))
-    expect([file, texts.filter(isRaw), place === whereText(parts.where)]).toEqual([file, [], false])
+    expect([file, texts.filter(isRaw), place === formatWhere(parts.where)]).toEqual([file, [], false])
   }
 })

@@ -1,22 +1,22 @@
 import { type Model, type Property, type Report, replay, type Step, type Violation } from "../../engine/index.ts"
 import { invariant } from "../../support/errors.ts"
 import type { Scenario } from "../spec/scenario.ts"
-import { baselineFor } from "./baseline.ts"
-import { changesBetween, type Detail } from "./changes.ts"
-import { requiredModule } from "./module.ts"
-import type { Found, TraceData, TraceStep } from "./trace.ts"
+import { chooseBaseline } from "./baseline.ts"
+import { type ChangeDetail, diffStates } from "./changes.ts"
+import { findRequiredModule } from "./module.ts"
+import type { TraceData, TraceProvenance, TraceStep } from "./trace.ts"
 
 /** Steps with what each of them changes, from the initial state on, as far as they are possible. */
 export function withChanges<S extends object>(
   model: Model<S>,
   steps: readonly Step[],
-  detail?: Detail,
+  detail?: ChangeDetail,
 ): readonly TraceStep[] {
   const { states } = replay(model, steps)
   return states.slice(1).map((after, index) => {
     const step = steps[index]
     invariant(step !== undefined, "a replay has one state more than it took steps")
-    const changes = changesBetween(states[index], after, detail)
+    const changes = diffStates(states[index], after, detail)
     const choice = step.choice as TraceStep["choice"]
     return { action: step.action, choice, ...(Object.keys(changes).length > 0 ? { changes } : {}) }
   })
@@ -39,12 +39,12 @@ const unsettledStepsMax = 50
  * if (report.violation) saveTrace(traceOf(scenario, report, report.violation), "found")
  */
 export function traceOf<S extends object>(scenario: TraceOrigin<S>, report: Report, violation: Violation): TraceData {
-  return traceFoundBy(searchOf(report, violation), scenario, violation)
+  return createTrace(describeSearch(report, violation), scenario, violation)
 }
 
 /** The same without a report. */
-export function traceFoundBy<S extends object>(
-  search: Found,
+export function createTrace<S extends object>(
+  search: TraceProvenance,
   scenario: TraceOrigin<S>,
   violation: Violation,
 ): TraceData {
@@ -52,17 +52,17 @@ export function traceFoundBy<S extends object>(
   const healing = unsettledAfter === undefined ? healed : healed.slice(0, unsettledStepsMax)
   const all = withChanges(scenario.model, [...steps, ...healing, ...loop])
   const rest = all.slice(steps.length)
-  const says = scenario.properties.find(({ name }) => name === property)?.says
-  const module = requiredModule(scenario, property)
+  const description = scenario.properties.find(({ name }) => name === property)?.says
+  const module = findRequiredModule(scenario, property)
   return {
     property,
-    ...(says === undefined ? {} : { says }),
+    ...(description === undefined ? {} : { says: description }),
     model: scenario.system.name,
     ...(module && { module }),
     ...(scenario.file === undefined ? {} : { scenario: scenario.file }),
-    baseline: baselineFor(scenario.system.name, scenario.config),
+    baseline: chooseBaseline(scenario.system.name, scenario.config),
     config: scenario.config as Record<string, unknown>,
-    found: found(search, violation),
+    found: addShrinkDetails(search, violation),
     where,
     steps: all.slice(0, steps.length),
     ...(healing.length > 0 ? { healing: rest.slice(0, healing.length) } : {}),
@@ -70,13 +70,16 @@ export function traceFoundBy<S extends object>(
   }
 }
 
-function searchOf(report: Report, { path }: Violation): Found {
+function describeSearch(report: Report, { path }: Violation): TraceProvenance {
   if (report.engine !== "random") return { by: report.engine, states: report.states.distinct, depth: report.depth }
   const { engine: by, seed, runs, steps } = report
   return { by, seed, ...(path === undefined ? {} : { path }), runs, steps }
 }
 
-function found(run: Found, { shrunkFrom, shortest, searchedTo, unsettledAfter }: Violation): Found {
+function addShrinkDetails(
+  run: TraceProvenance,
+  { shrunkFrom, shortest, searchedTo, unsettledAfter }: Violation,
+): TraceProvenance {
   return {
     ...run,
     ...(shrunkFrom === undefined ? {} : { shrunkFrom }),

@@ -1,32 +1,32 @@
 import type { Where } from "../../engine/index.ts"
-import { cutAlike, isMap, textOf } from "../../support/text.ts"
+import { formatData, isMap, truncateAlike } from "../../support/text.ts"
 
 /** Characters of a value at most, unless the whole value is wanted. */
 const longestValue = 60
 
 /** Where a property is violated, as text. Parts that two values have in common are left out, unless `isWhole`. */
-export function whereText({ what, ...others }: Where, { isWhole = false } = {}): string {
+export function formatWhere({ what, ...others }: Where, { isWhole = false } = {}): string {
   const entries = Object.entries(isWhole ? others : withoutCommon(others))
-  const texts = entries.map(([, value]) => (isWhole ? textOf(value) : shortText(value)))
+  const texts = entries.map(([, value]) => (isWhole ? formatData(value) : formatShort(value)))
   const isLong = (text: string): boolean => !isWhole && text.length > longestValue
-  const cut = cutAlike(texts.filter(isLong), longestValue)
+  const cut = truncateAlike(texts.filter(isLong), longestValue)
   const values = texts.map((text) => (isLong(text) ? (cut[texts.filter(isLong).indexOf(text)] ?? "") : text))
-  const parts = entries.map(([name], index) => partText(name, values[index] ?? "")).join(", ")
+  const parts = entries.map(([name], index) => formatPart(name, values[index] ?? "")).join(", ")
   if (what === undefined) return parts
-  return parts === "" ? textOf(what) : `${textOf(what)}: ${parts}`
+  return parts === "" ? formatData(what) : `${formatData(what)}: ${parts}`
 }
 
 /** `offset 3`, and `client 1` for a client called client1. */
-const partText = (name: string, value: string): string =>
-  `${nameText(name)} ${value.startsWith(name) ? value.slice(name.length) : value}`
+const formatPart = (name: string, value: string): string =>
+  `${formatName(name)} ${value.startsWith(name) ? value.slice(name.length) : value}`
 
 /** `leaderEpoch` → `leader epoch` */
-const nameText = (name: string): string =>
+const formatName = (name: string): string =>
   name === "isr" ? "ISR" : name.replaceAll(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
 /** A list of numbers without brackets, as Kafka's tools print an ISR. */
-function shortText(value: unknown): string {
-  if (!Array.isArray(value) || !value.every((item) => typeof item === "number")) return textOf(value)
+function formatShort(value: unknown): string {
+  if (!Array.isArray(value) || !value.every((item) => typeof item === "number")) return formatData(value)
   return value.length === 0 ? "none" : value.join(",")
 }
 
@@ -34,7 +34,9 @@ function shortText(value: unknown): string {
 function withoutCommon(where: Where): Where {
   const maps = Object.values(where).filter(isMap)
   const [first = {}] = maps
-  const common = Object.keys(first).filter((key) => maps.every((map) => textOf(map[key]) === textOf(first[key])))
+  const common = Object.keys(first).filter((key) =>
+    maps.every((map) => formatData(map[key]) === formatData(first[key])),
+  )
   if (maps.length < 2 || common.length === 0) return where
   const left = (map: Readonly<Record<string, unknown>>) =>
     Object.fromEntries(Object.entries(map).filter(([key]) => !common.includes(key)))

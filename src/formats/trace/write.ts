@@ -2,11 +2,11 @@ import { closeSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, write
 import { join } from "node:path"
 import { isNativeError } from "node:util/types"
 import { Document, isCollection, isMap, isScalar, isSeq, type Scalar, visit } from "yaml"
-import { commandLine } from "../../support/command-line.ts"
+import { formatCommandLine } from "../../support/command-line.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { reason } from "../../support/file.ts"
-import { counted } from "../../support/text.ts"
-import { differences, valuesOf } from "./baseline.ts"
+import { describeFileError } from "../../support/file.ts"
+import { formatCount } from "../../support/text.ts"
+import { diffConfig, readBaselineValues } from "./baseline.ts"
 import { replayArguments } from "./module.ts"
 import { baselineNames, type TraceData, traceSchema } from "./trace.ts"
 
@@ -25,28 +25,34 @@ const unprintable = /[^\P{Cc}\n\t]|[\p{Zl}\p{Zp}\ufeff]/gu
  */
 export function traceText(
   trace: TraceData,
-  replayWith = commandLine("quorate", ...replayArguments(trace, "FILE")),
+  replayWith = formatCommandLine("quorate", ...replayArguments(trace, "FILE")),
 ): string {
   const { length } = trace.steps
-  const says = trace.says ?? trace.property
+  const description = trace.says ?? trace.property
   const healed = trace.healing === undefined ? "" : `, and ${trace.healing.length} after faults stop`
   const round = trace.loop === undefined ? "" : `, and then an endless loop of ${trace.loop.length}`
-  const head = [`Violated: ${says}`, `by ${counted(length, "step")}${healed}${round}.`, `See it happen: ${replayWith}`]
+  const head = [
+    `Violated: ${description}`,
+    `by ${formatCount(length, "step")}${healed}${round}.`,
+    `See it happen: ${replayWith}`,
+  ]
   const comment = head.flatMap((text) => text.split("\n")).map((line) => `# ${line}\n`)
   const stored: Readonly<Record<string, unknown>> = { ...trace, config: storedConfig(trace) }
   const keys = Object.keys(traceSchema.shape).filter((key) => stored[key] !== undefined)
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
-  return [...comment, "\n", ...keys.map((key) => partText(key, stored[key]))].join("").replace(unprintable, escaped)
+  return [...comment, "\n", ...keys.map((key) => formatPart(key, stored[key]))].join("").replace(unprintable, escaped)
 }
 
 /** A file holds only what differs from its baseline. */
 function storedConfig({ baseline, model, config }: TraceData): TraceData["config"] {
   const known = baselineNames.find((name) => name === baseline)
-  return config === undefined || known === undefined ? config : differences(config, valuesOf(known, model, config))
+  return config === undefined || known === undefined
+    ? config
+    : diffConfig(config, readBaselineValues(known, model, config))
 }
 
 /** One key of a trace with its value. The parts above the steps take few lines. */
-function partText(key: string, value: unknown): string {
+function formatPart(key: string, value: unknown): string {
   const document = new Document({ [key]: value }, { aliasDuplicateObjects: false, compat: "yaml-1.1" })
   const node = document.get(key)
   const isDense = isMap(node) && key !== "report"
@@ -57,11 +63,11 @@ function partText(key: string, value: unknown): string {
   numberSteps(node)
   visit(document, { Scalar: (_key, scalar) => quote(scalar) })
   const text = document.toString({ lineWidth: 0 })
-  return isDense ? text.replace(/^(?: {2})?[\w-]+: [{[] .*$/gm, wrappedFlow) : text
+  return isDense ? text.replace(/^(?: {2})?[\w-]+: [{[] .*$/gm, wrapFlow) : text
 }
 
 /** Wraps a line with a flow collection between its entries. A line break means a space there, even within quotes. */
-function wrappedFlow(line: string): string {
+function wrapFlow(line: string): string {
   const depth = (text: string): number => text.split(/[{[]/).length - text.split(/[}\]]/).length
   const entries: string[] = []
   let before = ""
@@ -103,7 +109,7 @@ function numberSteps(steps: unknown): void {
 export function saveTrace(
   trace: TraceData,
   folder: string,
-  replayWith = (path: string): string => commandLine("quorate", ...replayArguments(trace, path)),
+  replayWith = (path: string): string => formatCommandLine("quorate", ...replayArguments(trace, path)),
 ): string {
   try {
     mkdirSync(folder, { recursive: true })
@@ -114,7 +120,9 @@ export function saveTrace(
       if (isSame(path, text)) return path
     }
   } catch (error) {
-    throw new QuorateError("FILE", `${folder}: the trace cannot be written there: ${reason(error)}`, { cause: error })
+    throw new QuorateError("FILE", `${folder}: the trace cannot be written there: ${describeFileError(error)}`, {
+      cause: error,
+    })
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
 import { heal } from "../../engine/healing.ts"
-import { changed, initialState, type Model } from "../../engine/index.ts"
+import { applyEffect, initialState, type Model } from "../../engine/index.ts"
 import { hasRules, newRulesError } from "../blame-rules.ts"
 import type { Rules } from "../rules.ts"
 import { newBroker } from "./actions/brokers/lifecycle.ts"
@@ -23,7 +23,7 @@ export function withExpiredMetadata<S extends DataPlane>(state: S): S {
     ([, { metadata }]) => metadata !== null && brokers.some((broker) => !metadata.brokers.includes(broker)),
   )
   if (outdated.length === 0) return state
-  return changed(state, (draft) => {
+  return applyEffect(state, (draft) => {
     for (const [name] of outdated) Object.assign(draft.clients[name] ?? {}, { stale: true })
   })
 }
@@ -52,11 +52,11 @@ export function computeStartState<S extends DataPlane>(
 ): S {
   if (start === "cold") return initialState(cold)
   if (start === "settled") return runUntilSettled(cold, rules, initialState(cold))
-  const others = changed(initialState(cold), (draft) => {
+  const others = applyEffect(initialState(cold), (draft) => {
     const brokers: Record<BrokerId, unknown> = draft.brokers
     brokers[1] = { ...newBroker(), status: "absent" }
     forgetBroker(draft, 1)
   })
-  const returning = changed(runUntilSettled(cold, rules, others), (draft) => startBroker(draft, 1))
+  const returning = applyEffect(runUntilSettled(cold, rules, others), (draft) => startBroker(draft, 1))
   return start === "returning" ? returning : runUntilSettled(cold, rules, returning)
 }

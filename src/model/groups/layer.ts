@@ -1,6 +1,6 @@
 import type { Draft } from "immer"
-import { frozen } from "../../engine/data.ts"
-import { changed } from "../../engine/draft/index.ts"
+import { deepFreeze } from "../../engine/data.ts"
+import { applyEffect } from "../../engine/draft/index.ts"
 import { runFairly } from "../../engine/healing.ts"
 import type { Action } from "../../engine/model.ts"
 import { groupCoordinatorActions } from "./actions/coordinator.ts"
@@ -54,11 +54,11 @@ export function withFirstConsumers<S extends GroupModelState>(
   const settling = actions.filter(({ kind, name }) => kind === "protocol" && name !== "AutoCommit")
   const settle = (state: S): S => runFairly(settling, state, settlingStepsMax).state
   const start = (state: S, name: string): S =>
-    changed(state, (draft) =>
+    applyEffect(state, (draft) =>
       changeConsumer(setup, draft as Draft<GroupModelState>, name, (it) => startConsumer(setup, it)),
     )
   const first = setup.names.filter((name) => setup.config.consumers[name]?.starts === "first")
-  let settled = settle(frozen(cold))
+  let settled = settle(deepFreeze(cold))
   for (const name of first) settled = settle(start(settled, name))
   return settled
 }

@@ -1,4 +1,4 @@
-import { changed } from "../../engine/index.ts"
+import { applyEffect } from "../../engine/index.ts"
 import { partitionName, type TopicName } from "../broker/index.ts"
 import type { AdminRequest, Answered } from "../broker/requests.ts"
 import { recordTarget } from "./actions/reassignment.ts"
@@ -28,7 +28,7 @@ export function administer(
   const decision = decide(kraft, state, topic, request)
   if (typeof decision === "string") return { state, answer: decision }
   if (decision === metadata) return { state, answer: "NONE" }
-  const next = changed(state, (draft) => {
+  const next = applyEffect(state, (draft) => {
     if (request.is === "create") draft.counters.topicIds += 1
     if (request.is === "reassign" || request.is === "cancel")
       recordTarget(draft, { partition: partitionOf(topic, request) }, metadata, decision)

@@ -1,4 +1,4 @@
-import { dataText } from "../../engine/data.ts"
+import { toCanonicalJson } from "../../engine/data.ts"
 import { invariant } from "../../support/errors.ts"
 
 /** A message, or another step of the protocol, that can be delivered now. */
@@ -23,13 +23,13 @@ export function deliverInTurn(draft: object, findNext: FindNextDelivery): void {
   const turns = newTurns(findNext)
   const cycleLength = findCycleLength(draft, turns)
   if (cycleLength === 0) return
-  let least = dataText(draft)
+  let least = toCanonicalJson(draft)
   for (let count = 0; count < cycleLength; count += 1) {
     turns.deliver()
-    const now = dataText(draft)
+    const now = toCanonicalJson(draft)
     if (now < least) least = now
   }
-  while (dataText(draft) !== least) turns.deliver()
+  while (toCanonicalJson(draft) !== least) turns.deliver()
 }
 
 interface Turns {
@@ -58,7 +58,7 @@ function newTurns(findNext: FindNextDelivery): Turns {
  * deliver (Brent's method).
  */
 function findCycleLength(draft: object, turns: Turns): number {
-  const stateAtTurn = () => `${turns.last()} ${dataText(draft)}`
+  const stateAtTurn = () => `${turns.last()} ${toCanonicalJson(draft)}`
   let mark = stateAtTurn()
   let since = 0
   let limit = 1

@@ -1,4 +1,4 @@
-import type { Happening, Message } from "../../engine/index.ts"
+import type { Happening, InFlightMessage } from "../../engine/index.ts"
 import { type Channels, type ProcessName, splitLink } from "./state.ts"
 
 /** A process as one would say it: `broker 1` for `broker1`, `ZooKeeper 1` for `zk1`. */
@@ -8,8 +8,8 @@ export const formatProcess = (process: ProcessName): string =>
 /** The messages in some channels. `describe` may rename the two processes, or leave a message out. */
 export const describeMessages = <M>(
   channels: Channels<M>,
-  describe: (message: M, between: Pick<Message, "from" | "to">) => Message | undefined,
-): readonly Message[] =>
+  describe: (message: M, between: Pick<InFlightMessage, "from" | "to">) => InFlightMessage | undefined,
+): readonly InFlightMessage[] =>
   Object.entries(channels).flatMap(([link, messages]) => {
     const { from, to } = splitLink(link)
     return messages.flatMap((message) => describe(message, { from: formatProcess(from), to: formatProcess(to) }) ?? [])

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest"
-import { action, changed } from "../../engine/index.ts"
+import { action, applyEffect } from "../../engine/index.ts"
 import { type PromptAction, withPrompt } from "./prompt.ts"
 
 /**
@@ -61,7 +61,7 @@ const promptly = (...actions: readonly PromptAction<State>["action"][]) =>
 
 function taking(actions: ReturnType<typeof promptly>, from: State, name: string, choice: unknown = {}): State {
   const found = actions.find((one) => one.name === name)
-  return changed(from, (draft) => found?.effect(draft, choice))
+  return applyEffect(from, (draft) => found?.effect(draft, choice))
 }
 
 describe("messages that go round in circles", () => {

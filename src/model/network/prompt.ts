@@ -1,7 +1,7 @@
 import type { Draft } from "immer"
-import { changed } from "../../engine/draft/index.ts"
+import { applyEffect } from "../../engine/draft/index.ts"
 import type { Action, Model, Step, Visible } from "../../engine/model.ts"
-import { inStages, type Stages } from "../../engine/stages.ts"
+import { type EffectStages, inStages } from "../../engine/stages.ts"
 import type { FinerStep } from "../../engine/story.ts"
 import { deliverInTurn, type PromptDelivery } from "./delivery-cycles.ts"
 import type { Channels, LinkName } from "./state.ts"
@@ -72,13 +72,13 @@ function listFinerSteps<S extends object>(
 ): readonly FinerStep<S>[] {
   const definition = actions.find((one) => one.name === name)
   if (definition === undefined || prompt.length === 0) return []
-  let after = changed(before, (draft: Draft<S>) => {
+  let after = applyEffect(before, (draft: Draft<S>) => {
     definition.effect(draft, choice)
   })
   const steps: FinerStep<S>[] = [{ action: name, choice, after }]
   while (steps.length < finerStepsMax) {
     let next: Step | undefined
-    after = changed(after, (draft: Draft<S>) => {
+    after = applyEffect(after, (draft: Draft<S>) => {
       const delivery = findNextDelivery(draft as S, prompt, -1)
       next = delivery && { action: delivery.action.name, choice: delivery.choice }
       delivery?.action.effect(draft, delivery.choice)
@@ -96,7 +96,7 @@ const positionsPerAction = 1_000_000
  * Runs the enabled actions, the first one first, until none is enabled. This never ends if messages go round in
  * circles, such as those of a follower that asks again whenever it is rejected. `deliverInTurn` handles that case.
  */
-function newDeliverer<S extends object>(prompt: readonly PromptAction<S>[]): (stages: Stages<S>) => void {
+function newDeliverer<S extends object>(prompt: readonly PromptAction<S>[]): (stages: EffectStages<S>) => void {
   const first = (state: S): NextDelivery<S> | undefined => findNextDelivery(state, prompt, -1)
   const inTurn = (draft: Draft<S>): void =>
     deliverInTurn(draft as object, (behind) => {

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { changed, type Model } from "../../engine/index.ts"
+import { applyEffect, type Model } from "../../engine/index.ts"
 import type { NetworkedState } from "./faults.ts"
 import { withLate } from "./late.ts"
 import { deliver, type PromptAction, withDeliveries } from "./prompt.ts"
@@ -20,7 +20,7 @@ export function withTiming<S extends NetworkedState>(
   prompt: readonly PromptAction<S>[],
   late = 0,
 ): Model<S> {
-  const started = { ...model, initial: changed(model.initial, (draft) => deliver<S>(draft, prompt)) }
+  const started = { ...model, initial: applyEffect(model.initial, (draft) => deliver<S>(draft, prompt)) }
   return late > 0 && prompt.length > 0 ? withLate(started, prompt, late) : withDeliveries(started, prompt)
 }
 

@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { changed } from "../../engine/draft/index.ts"
+import { applyEffect } from "../../engine/draft/index.ts"
 import type { Action, Components } from "../../engine/model.ts"
 import { deliver } from "../network/prompt.ts"
 import { coordinatorActions } from "./coordinator/actions.ts"
@@ -60,7 +60,7 @@ export const withFirstProducers = <S extends TransactionalState>(
   state: S,
   actions: readonly Action<S>[],
 ): S =>
-  changed(state, (draft) => {
+  applyEffect(state, (draft) => {
     for (const producer of transactions.producers)
       if (predecessorOf(transactions, producer) === undefined)
         initialise(transactions, draft as Draft<TransactionalState>, producer)

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { changed, initialState } from "../../engine/index.ts"
+import { applyEffect, initialState } from "../../engine/index.ts"
 import { authoritativeTree } from "../zookeeper/index.ts"
 import { cluster, clusterConfig } from "./index.ts"
 import { metadataIn } from "./metadata-in-zookeeper.ts"
 
 test("metadata that an effect has read from a new tree keeps none of its drafts", () => {
   const tree = authoritativeTree(initialState(cluster(clusterConfig.parse({}))))
-  const after = changed({ tree }, (draft) => {
+  const after = applyEffect({ tree }, (draft) => {
     draft.tree = { ...draft.tree }
     metadataIn(draft.tree)
   })

@@ -1,4 +1,4 @@
-import { changed } from "../../engine/draft/index.ts"
+import { applyEffect } from "../../engine/draft/index.ts"
 import { createKafka } from "../broker/config.ts"
 import { partitionName } from "../broker/names.ts"
 import type { AdminRequest, Answered } from "../broker/requests.ts"
@@ -35,7 +35,7 @@ export function administer(
   const controller = broker === undefined ? null : idleController(state, broker)
   let response: ZkAdminResponse = { answer: "REQUEST_TIMED_OUT" }
   if (broker === undefined || controller === null) return { state, ...response }
-  const next = changed(state, (draft) => {
+  const next = applyEffect(state, (draft) => {
     response = serve({ kafka, draft, broker, controller, topic }, request)
   })
   return { state: next, ...response }

@@ -1,7 +1,7 @@
 import { invariant } from "../../support/errors.ts"
-import { knownOptions } from "../../support/known-options.ts"
-import { suggestion } from "../../support/nearest.ts"
-import { type Shape, shapeOf } from "../../support/shape.ts"
+import { checkOptionNames } from "../../support/known-options.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
+import { type SchemaShape, shapeOf } from "../../support/shape.ts"
 import type { JudgedSystem } from "./judged-system.ts"
 import { kafkaHistories } from "./kafka/index.ts"
 import { badHistory, type History, headerOf } from "./read/history.ts"
@@ -40,7 +40,7 @@ export function timelineOf(history: History, { system, violation, stoppedAt }: J
 export const historyLine = (): ReturnType<typeof lineSchema> => lineSchema(systems)
 
 /** The keys that the `config` of each system can have. */
-export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape>>> = new Map(
+export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, SchemaShape>>> = new Map(
   systems.map(({ name, settings }) => [name, shapeOf(settings).properties ?? {}]),
 )
 
@@ -52,7 +52,7 @@ export const settingsBySystem: ReadonlyMap<string, Readonly<Record<string, Shape
  * if (verdict === "violated") console.log(violation?.line, violation?.allowed)
  */
 export function judgeHistory(history: History, options: JudgeHistoryOptions = {}): HistoryReport {
-  knownOptions("judgeHistory", options, { config: true, shouldStop: true, onVerdict: true })
+  checkOptionNames("judgeHistory", options, { config: true, shouldStop: true, onVerdict: true })
   const report = unlessStopped(() => reportBySystem(history, options))
   if (report !== undefined) return report
   options.onVerdict?.("undecided")
@@ -64,7 +64,7 @@ function reportBySystem(history: History, options: JudgeHistoryOptions): History
   const header = headerOf(history)
   const system = systems.find(({ name }) => name === header.system)
   if (system !== undefined) return reportOn(system, history, header, options)
-  const valid = suggestion(
+  const valid = formatSuggestion(
     header.system,
     systems.map(({ name }) => name),
   )

@@ -1,4 +1,4 @@
-import { counted } from "../../support/text.ts"
+import { formatCount } from "../../support/text.ts"
 import type { HistoryViolation, ToldOperation } from "./report.ts"
 
 /** How many characters stay at each end of a long text, and how many right responses are named. */
@@ -8,7 +8,7 @@ const allowedMax = 20
 /** A text that people can read. A response may have a million records. */
 export function short(text: string): string {
   if (text.length <= 3 * endLength) return text
-  const between = counted(text.length - 2 * endLength, "character")
+  const between = formatCount(text.length - 2 * endLength, "character")
   return `${text.slice(0, endLength)} … (${between} more) … ${text.slice(-endLength)}`
 }
 
@@ -21,7 +21,7 @@ const shortOperation = ({ lines, process, request, answer }: ToldOperation): Tol
 
 export function shortened(violation: HistoryViolation): HistoryViolation {
   const { part, operation, allowed, matters } = violation
-  const more = allowed.length > allowedMax ? [counted(allowed.length - allowedMax, "other response")] : []
+  const more = allowed.length > allowedMax ? [formatCount(allowed.length - allowedMax, "other response")] : []
   return {
     ...violation,
     part: short(part),

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, serves } from "../api.ts"
 import type { Server } from "../server.ts"
 import type { Kind } from "../settings/catalogue.ts"
@@ -39,7 +39,7 @@ export const serveAlterConfigs = serves("AlterConfigs", [0, 2], ({ resources, va
 
 function alterAll(at: Arrived, alterations: readonly Alteration[], validateOnly: boolean): AnswerOf<"AlterConfigs"> {
   const keyOf = ({ resourceType, resourceName }: Resource): string => `${resourceType} ${resourceName}`
-  const byResource = groupedBy(alterations, keyOf)
+  const byResource = groupBy(alterations, keyOf)
   return {
     responses: alterations.map((one) => ({
       ...one,

@@ -1,11 +1,11 @@
 import { withMorePartitions } from "../../model/kraft/controller/topics.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { forwarded, serves } from "../api.ts"
 import { topicsAt } from "../topic-index.ts"
 import { overPartitionLimit } from "../topics.ts"
 
 export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topics, validateOnly }, at) => ({
-  results: [...groupedBy(topics, ({ name }) => name)].map(([name, [{ count, assignments }, twice]]) => ({
+  results: [...groupBy(topics, ({ name }) => name)].map(([name, [{ count, assignments }, twice]]) => ({
     name,
     ...forwarded(at, () => {
       if (twice) return ["INVALID_REQUEST", "the request names the topic twice"]

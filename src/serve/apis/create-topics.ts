@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, type RequestOf, serves } from "../api.ts"
 import { type Settings, sources } from "../settings.ts"
 import { topicsAt } from "../topic-index.ts"
@@ -9,7 +9,7 @@ type Asked = RequestOf<"CreateTopics">["topics"][number]
 type Result = NonNullable<AnswerOf<"CreateTopics">["topics"]>[number]
 
 export const serveCreateTopics = serves("CreateTopics", [0, 7], ({ topics, validateOnly }, at) => ({
-  topics: [...groupedBy(topics, ({ name }) => name)].map(([name, [asked, twice]]) => ({
+  topics: [...groupBy(topics, ({ name }) => name)].map(([name, [asked, twice]]) => ({
     name,
     configs: [],
     ...(twice

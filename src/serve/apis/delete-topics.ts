@@ -1,5 +1,5 @@
 import { withoutTopic } from "../../model/kraft/controller/topics.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { uuid } from "../../wire/kafka/fields.ts"
 import { type AnswerOf, type Arrived, errorFields, forwarded, serves, type TopicReference } from "../api.ts"
 import { type Topic, topicsAt } from "../topic-index.ts"
@@ -21,7 +21,7 @@ export const serveDeleteTopics = serves("DeleteTopics", [0, 6], ({ topics, topic
     .map((one) => ({ ...one, ...errorFields(["INVALID_REQUEST", "expected either a name or an id"]) }))
   const { byName, byUuid } = topicsAt(at.server)
   const found = new Map<Topic, Refused | null>()
-  for (const [reference, twice] of groupedBy(asked.filter(isClear), (one) => `${one.topicId} ${one.name}`).values()) {
+  for (const [reference, twice] of groupBy(asked.filter(isClear), (one) => `${one.topicId} ${one.name}`).values()) {
     const { name, topicId } = reference
     const topic = name === null ? byUuid.get(topicId) : byName.get(name)
     const unknown = name === null ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION"

@@ -1,7 +1,7 @@
 import { latestOffset } from "../../model/broker/replica/serve-consumer.ts"
 import { findRequestError } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import {
   type AnyError,
   type Arrived,
@@ -23,7 +23,7 @@ export const serveListOffsets = serves("ListOffsets", [1, 11], (request, at) => 
   const asked = request.topics.flatMap(({ name, partitions }) =>
     partitions.map((one) => `${name}-${one.partitionIndex}`),
   )
-  const repeats = groupedBy(asked, String)
+  const repeats = groupBy(asked, String)
   const topics =
     releaseOf(at.server.plan) < 400
       ? request.topics.map((topic) => [topic, topic.partitions] as const)

@@ -1,6 +1,6 @@
 import { isBeingReassigned } from "../../model/broker/decisions/reassignment.ts"
 import { indexOf, partitionName, topicOf } from "../../model/broker/names.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import { forwarded, serves } from "../api.ts"
 
 export const serveListPartitionReassignments = serves("ListPartitionReassignments", [0, 0], ({ topics }, at) => {
@@ -12,7 +12,7 @@ export const serveListPartitionReassignments = serves("ListPartitionReassignment
   )
   return {
     ...forwarded(at, () => null),
-    topics: [...groupedBy(moving, ([partition]) => topicOf(partition))].map(([name, own]) => ({
+    topics: [...groupBy(moving, ([partition]) => topicOf(partition))].map(([name, own]) => ({
       name,
       partitions: own.map(([partition, { replicas, adding, removing }]) => ({
         partitionIndex: indexOf(partition),

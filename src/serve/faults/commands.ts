@@ -1,5 +1,5 @@
 import { QuorateError } from "../../support/errors.ts"
-import { list, suggestion } from "../../support/nearest.ts"
+import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
 import { refuse } from "../usage.ts"
 import { type Catch, inject, type Target } from "./target.ts"
 import type { Triggers } from "./triggers.ts"
@@ -62,7 +62,7 @@ function usageOf({ usages }: Target, command: string, words: Words): { name: str
   const found =
     all.find(({ name, first }) => (isCoordinator ? name === "moveCoordinator" : first === command)) ??
     refuse(
-      `expected a fault, found ${command || "nothing"}${suggestion(command, new Set(all.map(({ first }) => first)))}`,
+      `expected a fault, found ${command || "nothing"}${formatSuggestion(command, new Set(all.map(({ first }) => first)))}`,
     )
   const most = found.usage.split(" ").length - 1
   return words.length === most || (words.length === most - 1 && found.usage.endsWith("]"))
@@ -74,5 +74,5 @@ function undo({ active }: Target["scene"], words: Words): void {
   const { commands } = active
   const wanted = words.length === 0 ? commands.at(-1) : [commandIn(words), ...words.slice(1)].join(" ")
   if (!active.undo(({ command }) => command === wanted))
-    refuse(commands.length === 0 ? "no fault is active" : `expected one of ${list(commands)}, found ${wanted}`)
+    refuse(commands.length === 0 ? "no fault is active" : `expected one of ${joinTruncated(commands)}, found ${wanted}`)
 }

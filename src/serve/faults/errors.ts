@@ -1,4 +1,4 @@
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import type { Struct } from "../../wire/kafka/codec.ts"
 import { errorResponse } from "../../wire/kafka/error-response.ts"
 import { errorCode, errorNames } from "../../wire/kafka/errors.ts"
@@ -13,7 +13,7 @@ export function chosenError(given: string | number): number {
   const code = name ? errorCode(name) : Number(given)
   if (Number.isInteger(code) && code !== 0 && Math.abs(code) < 2 ** 15) return code
   const hint = Number.isNaN(code)
-    ? suggestion(
+    ? formatSuggestion(
         `${given}`,
         errorNames.filter((one) => one !== "NONE"),
       )

@@ -1,4 +1,4 @@
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import type { Host } from "../host.ts"
 import { refuse } from "../usage.ts"
 import type { ActiveFaults, Damage } from "./active.ts"
@@ -42,7 +42,7 @@ export interface Target<Request extends Catch = Catch> {
 export function inject(target: Target, name: string, [first, ...rest]: readonly unknown[]): Undo {
   const { scene, causes, usages, node } = target
   if (!Object.hasOwn(causes, name))
-    refuse(`expected a fault, found ${name}${suggestion(`${name}`, Object.keys(causes))}`)
+    refuse(`expected a fault, found ${name}${formatSuggestion(`${name}`, Object.keys(causes))}`)
   const placeholder = usages[name]?.[0].split(" ")[1]
   const subject = placeholder === node.toUpperCase() ? target.argumentIn(placeholder, `${first}`) : first
   try {

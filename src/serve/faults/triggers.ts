@@ -1,4 +1,4 @@
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import type { TriggerStatus } from "../types.ts"
 import { refuse } from "../usage.ts"
 import type { Catch, Target } from "./target.ts"
@@ -28,7 +28,7 @@ export class Triggers<Request extends Catch> {
   ): { readonly hasFired: boolean } {
     const { apis, moments, node, watchers, codeOf } = this.#target
     const wanted = apis.find((name) => name.toLowerCase() === `${api}`.toLowerCase())
-    if (wanted === undefined) refuse(`expected an API name, found ${api}${suggestion(`${api}`, apis)}`)
+    if (wanted === undefined) refuse(`expected an API name, found ${api}${formatSuggestion(`${api}`, apis)}`)
     if (!Number.isInteger(count) || count < 1) refuse(`expected a count of 1 or more, found ${count}`)
     if (!moments.includes(moment)) refuse(`expected one of ${moments.join(", ")}, found ${moment}`)
     const code = error === undefined ? undefined : codeOf(error)

@@ -1,5 +1,5 @@
 import { crash, start } from "../../model/zookeeper/atomic/lifecycle.ts"
-import { list } from "../../support/nearest.ts"
+import { joinTruncated } from "../../support/nearest.ts"
 import { cutLink } from "../faults/active.ts"
 import { type Causes, idAmong, type Target } from "../faults/target.ts"
 import { ensembleUsages } from "../faults/usages.ts"
@@ -86,6 +86,6 @@ function clientOf({ listeners, sessions }: Keeper, given: string | undefined): s
   const known = [...sessions.leases.keys()].map(inHex)
   return (
     known.find((id) => Number(id) === Number(given)) ??
-    refuse(`expected a session or a listener (${list([...known, ...listeners], 8)}), found ${given}`)
+    refuse(`expected a session or a listener (${joinTruncated([...known, ...listeners], 8)}), found ${given}`)
   )
 }

@@ -1,4 +1,4 @@
-import { suggestion } from "../../support/nearest.ts"
+import { formatSuggestion } from "../../support/nearest.ts"
 import { refuse } from "../usage.ts"
 import type { EnsembleOptions } from "./types.ts"
 
@@ -37,7 +37,7 @@ export function settingsOf({ set = {}, log }: EnsembleOptions): { settings: Ense
   if (settings.maxSessionTimeout === -1) settings.maxSessionTimeout = 20 * settings.tickTime
   const { minSessionTimeout: min, maxSessionTimeout: max } = settings
   if (min > max) refuse(`minSessionTimeout (${min}) is above maxSessionTimeout (${max}). Set both, or change tickTime`)
-  const advice = ignored.length === 1 ? suggestion(`${ignored[0]}`, names) : ""
+  const advice = ignored.length === 1 ? formatSuggestion(`${ignored[0]}`, names) : ""
   if (ignored.length > 0) log?.(`These settings have no effect: ${ignored.join(", ")}${advice}`)
   return { settings, ignored }
 }

@@ -1,6 +1,6 @@
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { ZkServer } from "../../model/zookeeper/state.ts"
-import { groupedBy } from "../../support/collections.ts"
+import { groupBy } from "../../support/collections.ts"
 import type { Keeper } from "./keeper.ts"
 import type { EnsembleStatus, SessionStatus, StoredNode } from "./types.ts"
 import { inHex } from "./zxids.ts"
@@ -11,7 +11,7 @@ export const roleOf = ({ up, role }: ZkServer): EnsembleStatus["servers"][number
 
 export function ensembleStatus({ driver, sessions, active }: Keeper): Omit<EnsembleStatus, "triggers"> {
   const { nodes } = driver.tree
-  const owned = groupedBy(Object.keys(nodes), (path) => nodes[path]?.ephemeralOwner)
+  const owned = groupBy(Object.keys(nodes), (path) => nodes[path]?.ephemeralOwner)
   const leases = [...sessions.leases.values()].map(({ id, timeout, owner }): [string, SessionStatus] => [
     inHex(id),
     {

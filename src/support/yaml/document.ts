@@ -4,24 +4,24 @@ import { cached } from "../collections.ts"
 import { type ErrorCode, invariant } from "../errors.ts"
 import { readText } from "../file.ts"
 import { packageRoot } from "../package-root.ts"
-import { dotted, type Path, type Problem, refusal } from "../problem.ts"
+import { type DataPath, formatPath, type InputProblem, inputError } from "../problem.ts"
 import { version } from "../version.ts"
-import { guard } from "./guard.ts"
+import { guardYaml } from "./guard.ts"
 import { parseCached } from "./parse-cache.ts"
-import { explainSyntax, unlikeSpace } from "./syntax.ts"
+import { explainSyntax, spaceLookalike } from "./syntax.ts"
 
 /** A YAML text as plain data, which still knows where each part of it stands. */
 export interface SpecDocument {
   readonly file: string
   readonly data: unknown
   /** The place of the value at a path (or of its key), or of the nearest part above it that is there. */
-  place(path: Path, part?: "key" | "value"): Pick<Problem, "line" | "column">
+  place(path: DataPath, part?: "key" | "value"): Pick<InputProblem, "line" | "column">
   /** The single value at a path as it was typed: `0.10`, which is the number 0.1. */
-  typed(path: Path): string | undefined
+  typed(path: DataPath): string | undefined
 }
 
 /** Data from a program. It has no lines, so errors name only `file` and the path. */
-export const documentOf = (data: unknown, file: string): SpecDocument => ({
+export const createDocument = (data: unknown, file: string): SpecDocument => ({
   file,
   data,
   place: () => ({ line: 0, column: 0 }),
@@ -74,7 +74,7 @@ export function parseFile(text: string, file: string, code: ErrorCode): SpecDocu
 }
 
 /** The paths of all single values. */
-const pathsIn = (data: unknown, path: Path = []): readonly Path[] =>
+const pathsIn = (data: unknown, path: DataPath = []): readonly DataPath[] =>
   typeof data === "object" && data !== null
     ? Object.entries(data).flatMap(([key, part]) => pathsIn(part, [...path, Array.isArray(data) ? Number(key) : key]))
     : [path]
@@ -85,9 +85,9 @@ const options = { schema: "core", prettyErrors: false, uniqueKeys: false, logLev
 /** The same for a text at hand. Nothing in it is ever evaluated: no tags, no aliases, one document. */
 export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPEC"): SpecDocument {
   const lines = new LineCounter()
-  const at = (offset: number): Pick<Problem, "line" | "column"> => position(lines, offset)
-  const refused = guard(text)
-  if (refused !== null) throw refusal(code, file, [{ ...positionIn(text, refused.offset), says: refused.says }])
+  const at = (offset: number): Pick<InputProblem, "line" | "column"> => position(lines, offset)
+  const refused = guardYaml(text)
+  if (refused !== null) throw inputError(code, file, [{ ...positionIn(text, refused.offset), says: refused.says }])
 
   const parsed = parseDocument(text, { ...options, lineCounter: lines })
   const unknownDirectives = parsed.warnings.filter(({ code }) => code === "BAD_DIRECTIVE")
@@ -95,14 +95,14 @@ export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPE
   const [error] = [...parsed.errors, ...unknownDirectives]
   if (error !== undefined) {
     const { offset, says } = explainSyntax(text, error)
-    throw refusal(code, file, [{ ...at(offset), says }])
+    throw inputError(code, file, [{ ...at(offset), says }])
   }
   if (parsed.contents === null)
-    throw refusal(code, file, [{ line: 1, column: 1, says: "expected YAML, found nothing" }])
+    throw inputError(code, file, [{ line: 1, column: 1, says: "expected YAML, found nothing" }])
 
-  const reading = new Reading(at)
+  const reading = new NodeReader(at)
   const data = reading.read(parsed.contents, [])
-  if (reading.problems.length > 0) throw refusal(code, file, reading.problems)
+  if (reading.problems.length > 0) throw inputError(code, file, reading.problems)
   return {
     file,
     data,
@@ -111,56 +111,57 @@ export function parseText(text: string, file: string, code: ErrorCode = "BAD_SPE
   }
 }
 
-function position(lines: LineCounter, offset: number): Pick<Problem, "line" | "column"> {
+function position(lines: LineCounter, offset: number): Pick<InputProblem, "line" | "column"> {
   const { line, col } = lines.linePos(offset)
   return { line: Math.max(line, 1), column: Math.max(col, 1) }
 }
 
-function positionIn(text: string, offset: number): Pick<Problem, "line" | "column"> {
+function positionIn(text: string, offset: number): Pick<InputProblem, "line" | "column"> {
   const before = text.slice(0, offset)
   return { line: before.split("\n").length, column: offset - before.lastIndexOf("\n") }
 }
 
 /** Turns nodes to plain data and remembers where they were. The guard has bounded how deep this goes. */
-class Reading {
-  readonly problems: Problem[] = []
+class NodeReader {
+  readonly problems: InputProblem[] = []
   readonly #places = new Map<string, { readonly key: number; readonly value: number; readonly typed?: string }>()
-  readonly #at: (offset: number) => Pick<Problem, "line" | "column">
+  readonly #at: (offset: number) => Pick<InputProblem, "line" | "column">
 
-  constructor(at: (offset: number) => Pick<Problem, "line" | "column">) {
+  constructor(at: (offset: number) => Pick<InputProblem, "line" | "column">) {
     this.#at = at
   }
 
-  read(node: Node | null, path: Path, key = start(node) ?? 0): unknown {
+  read(node: Node | null, path: DataPath, key = start(node) ?? 0): unknown {
     const typed = isScalar(node) && node.source !== undefined ? { typed: node.source } : {}
     this.#places.set(JSON.stringify(path), { key, value: start(node) ?? key, ...typed })
     if (isMap(node)) return this.#map(node.items as readonly Pair<Node, Node | null>[], path)
     if (isSeq(node)) return node.items.map((item, index) => this.read(item as Node | null, [...path, index]))
     if (!isScalar(node)) return null
     if (typeof node.value === "number" && !Number.isFinite(node.value))
-      this.#refuse(start(node) ?? key, `${dotted(path)}: expected a finite number, found ${node.source}`)
+      this.#refuse(start(node) ?? key, `${formatPath(path)}: expected a finite number, found ${node.source}`)
     return node.value
   }
 
-  place(path: Path, part: "key" | "value"): Pick<Problem, "line" | "column"> {
+  place(path: DataPath, part: "key" | "value"): Pick<InputProblem, "line" | "column"> {
     const found = this.#places.get(JSON.stringify(path))
     if (found !== undefined) return this.#at(found[part])
     invariant(path.length > 0, "the whole document has a place")
     return this.place(path.slice(0, -1), part)
   }
 
-  typed(path: Path): string | undefined {
+  typed(path: DataPath): string | undefined {
     return this.#places.get(JSON.stringify(path))?.typed
   }
 
-  #map(pairs: readonly Pair<Node, Node | null>[], path: Path): Record<string, unknown> {
+  #map(pairs: readonly Pair<Node, Node | null>[], path: DataPath): Record<string, unknown> {
     const data: Record<string, unknown> = {}
     const lines = new Map<string | null, number>()
     for (const { key, value } of pairs) {
       const from = start(key) ?? start(value) ?? 0
       const name = nameOf(key)
       if (name === null) this.#refuse(from, "expected a plain name as the key, found something else")
-      else if (unlikeSpace.test(name)) this.#refuse(from, `expected plain spaces, found others around ${name.trim()}`)
+      else if (spaceLookalike.test(name))
+        this.#refuse(from, `expected plain spaces, found others around ${name.trim()}`)
       else if (lines.has(name))
         this.#refuse(from, `expected each key once, found ${name} again, as in line ${lines.get(name)}`)
       else data[name] = this.read(value, [...path, name], from)

@@ -9,7 +9,7 @@ interface SyntaxError {
 }
 
 /** What is wrong with a text, and how far into it. */
-interface Explained {
+interface SyntaxProblem {
   readonly offset: number
   readonly says: string
 }
@@ -24,12 +24,12 @@ interface Line {
  * The cause of a syntax error, for somebody who does not know YAML. The parser says where it gave up and by which of its
  * own rules; people want to know what they typed wrong, which may be on the next line or many lines above.
  */
-export function explainSyntax(text: string, { code, message, pos }: SyntaxError): Explained {
-  const lines = linesOf(text)
+export function explainSyntax(text: string, { code, message, pos }: SyntaxError): SyntaxProblem {
+  const lines = splitLines(text)
   const index = lines.findLastIndex(({ start }) => start <= pos[0])
   const own = phrases[code]
   const phrase = own === undefined ? null : { offset: pos[0], says: own }
-  const found = accident(lines[index]) ?? phrase ?? unclosed(text, pos[0]) ?? misread(code, lines, index)
+  const found = findStrayText(lines[index]) ?? phrase ?? findUnclosed(text, pos[0]) ?? explainByCode(code, lines, index)
   if (found !== null) return found
   return { offset: pos[0], says: `expected YAML, found something else: ${message.split("\n", 1)[0]?.slice(0, 200)}` }
 }
@@ -41,7 +41,7 @@ const phrases: Readonly<Record<string, string>> = {
   BAD_DQ_ESCAPE: "expected an escape such as \\n, found a backslash before something else; use single quotes",
 }
 
-function linesOf(text: string): readonly Line[] {
+function splitLines(text: string): readonly Line[] {
   let start = 0
   return text.split("\n").map((line) => {
     const found = { start, text: line }
@@ -51,18 +51,18 @@ function linesOf(text: string): readonly Line[] {
 }
 
 /** Characters that look like a space, or like nothing, and are no space to YAML: they come with text from web pages. */
-export const unlikeSpace = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000\ufeff]/
+export const spaceLookalike = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000\ufeff]/
 
 /** Things that stand in a line by accident, whatever the parser thinks of them. */
-const accidents = [
+const strayPatterns = [
   [/^ *\t/, "expected spaces before the text, found a tab; YAML is indented by spaces only"],
   [/^\s*(```|~~~)/, "expected YAML, found the fence of a Markdown code block; leave such lines out"],
   [/^(<{7}|={7}|>{7})/, "expected YAML, found the mark of a merge conflict; keep one of the two versions"],
-  [unlikeSpace, "expected a plain space, found one that only looks like it"],
+  [spaceLookalike, "expected a plain space, found one that only looks like it"],
 ] as const
 
-function accident(line: Line | undefined): Explained | null {
-  for (const [pattern, says] of accidents) {
+function findStrayText(line: Line | undefined): SyntaxProblem | null {
+  for (const [pattern, says] of strayPatterns) {
     const found = pattern.exec(line?.text ?? "")
     if (found !== null) return { offset: (line?.start ?? 0) + found.index + Math.max(found[0].indexOf("\t"), 0), says }
   }
@@ -70,17 +70,21 @@ function accident(line: Line | undefined): Explained | null {
 }
 
 /** What the parser took for the value of another line, for a key, or for the end of a list. */
-function misread(code: string, lines: readonly Line[], index: number): Explained | null {
+function explainByCode(code: string, lines: readonly Line[], index: number): SyntaxProblem | null {
   const line = lines[index]
   if (line === undefined) return null
   switch (code) {
     case "BAD_INDENT":
-      return misplaced(lines, index)
+      return explainIndentation(lines, index)
     case "BLOCK_AS_IMPLICIT_KEY": {
       const next = lines.findIndex((one, at) => at > index && isContent(one))
       const isBelowValue = indentOf(lines[next]) > indentOf(line)
       const isLeftOfLast = indentOf(lines.slice(0, index).findLast(isContent)) > indentOf(line)
-      const found = isBelowValue ? misplaced(lines, next) : isLeftOfLast ? misplaced(lines, index) : null
+      const found = isBelowValue
+        ? explainIndentation(lines, next)
+        : isLeftOfLast
+          ? explainIndentation(lines, index)
+          : null
       return found ?? { ...at(line), says: "expected one value, found another colon after it; put such text in quotes" }
     }
     case "MULTILINE_IMPLICIT_KEY":
@@ -101,7 +105,7 @@ const isContent = ({ text }: Line): boolean => !/^\s*(#|$)/.test(text)
 const indentOf = (line: Line | undefined): number => line?.text.search(/[^ ]|$/) ?? 0
 
 /** A line that does not begin under any of the lines that it could belong to. */
-function misplaced(lines: readonly Line[], index: number): Explained | null {
+function explainIndentation(lines: readonly Line[], index: number): SyntaxProblem | null {
   const line = lines[index]
   if (line === undefined) return null
   const found = indentOf(line)
@@ -118,7 +122,7 @@ function misplaced(lines: readonly Line[], index: number): Explained | null {
 }
 
 /** The quote or bracket that nothing closes: the parser complains only later, often where the text ends. */
-function unclosed(text: string, before: number): Explained | null {
+function findUnclosed(text: string, before: number): SyntaxProblem | null {
   const open: { readonly offset: number; readonly sign: string }[] = []
   let offset = 0
   let isScalar = false

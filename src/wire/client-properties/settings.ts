@@ -2,8 +2,8 @@ import { readFileSync, statSync } from "node:fs"
 import { dirname } from "node:path"
 import { decode } from "../../support/encoding.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { reason } from "../../support/file.ts"
-import { entriesIn, propertiesIn } from "../../support/java-properties.ts"
+import { describeFileError } from "../../support/file.ts"
+import { parseJavaProperties, splitPropertyEntries } from "../../support/java-properties.ts"
 
 /** The path of a `client.properties`, or its settings. */
 export type ClientProperties = string | Readonly<Record<string, string>>
@@ -83,9 +83,9 @@ function entriesOfRecord(record: Readonly<Record<string, string>>): ReadonlyMap<
 function entriesOfFile(file: string): ReadonlyMap<string, Entry> {
   const text = textIn(smallFile(file, (says) => new QuorateError("FILE", `${file}: ${says}`)))
   if (text === undefined) throw new QuorateError("FILE", `${file}: expected client properties, found a binary file`)
-  const lines = new Map(entriesIn(text).map((entry) => [entry.line, entry.text]))
+  const lines = new Map(splitPropertyEntries(text).map((entry) => [entry.line, entry.text]))
   return new Map(
-    propertiesIn(text, file).map(({ name, value, line }) => {
+    parseJavaProperties(text, file).map(({ name, value, line }) => {
       const raw = verbatim.exec(lines.get(line) ?? "")?.[2]?.trim()
       return [name, { value: raw ?? value, place: `${file}:${line}` }]
     }),
@@ -108,7 +108,7 @@ export function smallFile(path: string, mistake: (says: string) => Error): Buffe
     const stat = statSync(path)
     if (stat.isFIFO() || (stat.isFile() && stat.size <= megabytesMost * 2 ** 20)) return readFileSync(path)
   } catch (error) {
-    says = reason(error, "the file cannot be read")
+    says = describeFileError(error, "the file cannot be read")
   }
   throw mistake(says)
 }

@@ -1,4 +1,4 @@
-import { newRandom, type Random } from "../../../src/commands/vectors/vector.ts"
+import { newRandom, type SeededRandom } from "../../../src/commands/vectors/vector.ts"
 import type { Fault, Surprise } from "./names.ts"
 
 /** A client, or work of the server. It yields how long it waits. */
@@ -10,7 +10,7 @@ export class World {
   readonly surprises = new Set<Surprise>()
   /** From then on every request is answered, and no answer is old. */
   isHealed = false
-  private readonly random: Random
+  private readonly random: SeededRandom
   private readonly fault: Fault | undefined
   private readonly waiting: { readonly until: number; readonly task: Task<unknown> }[] = []
   private now = 0

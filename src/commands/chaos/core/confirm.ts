@@ -1,4 +1,4 @@
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import { faultLabel } from "../catalogue.ts"
 import type { ApplicationFailure } from "../types.ts"
 import type { Failed, FailureOf, Job, Outcome, PlanOf, PropertyOf, SearchSetup } from "./outcome.ts"
@@ -78,7 +78,7 @@ async function rerun<Setup extends SearchSetup<Run>, Run extends Outcome>(
   ]
   const runs: Run[] = []
   let objection: Objection<Run> | undefined
-  player.tell(`${breach.property} is violated; running ${counted(plan.length, "fault")} again`)
+  player.tell(`${breach.property} is violated; running ${formatCount(plan.length, "fault")} again`)
   await player.playAll(
     setup,
     () => jobs.shift(),

@@ -1,7 +1,7 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { printable } from "../../../support/printable.ts"
-import { cut } from "../../../support/text.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
+import { truncateLine } from "../../../support/text.ts"
 import type { ApplicationFailure, RunEvidence, RunTimeline } from "../types.ts"
 import type { Entry } from "./entries.ts"
 import type { Outcome } from "./outcome.ts"
@@ -37,7 +37,7 @@ function excerptOf(account: Account): readonly string[] {
     ({ source, line }) => !noise.test(line) && !(account.breach && source.startsWith("--")),
   )
   const errors = all.filter(({ at, line }) => at >= account.firstFaultAt && alarming.test(line))
-  const distinct = [...groupedBy(errors, ({ line }) => line.replace(/\d+/g, "")).values()].map(([first]) => first)
+  const distinct = [...groupBy(errors, ({ line }) => line.replace(/\d+/g, "")).values()].map(([first]) => first)
   const chosen = new Set([
     ...shortened(
       all.filter(({ line }) => account.names(line)),
@@ -46,7 +46,7 @@ function excerptOf(account: Account): readonly string[] {
     ...shortened(distinct, excerptMax - 2),
   ])
   const shown = chosen.size > 0 || !account.isStuck ? all.filter((one) => chosen.has(one)) : all.slice(-excerptMax)
-  return shown.map(({ source, line }) => `${source}: ${cut(line.trim(), 300)}`)
+  return shown.map(({ source, line }) => `${source}: ${truncateLine(line.trim(), 300)}`)
 }
 
 function timelineOf(account: Account): RunTimeline {
@@ -56,10 +56,10 @@ function timelineOf(account: Account): RunTimeline {
     isRelevant: !noise.test(one.line) && (alarming.test(one.line) || names(one.line)),
   }))
   const kept = new Set(
-    [...groupedBy(lines, ({ isRelevant }) => isRelevant).values()].flatMap((some) => shortened(some, logMax / 2)),
+    [...groupBy(lines, ({ isRelevant }) => isRelevant).values()].flatMap((some) => shortened(some, logMax / 2)),
   )
-  const distinct = [...groupedBy(account.entries, ({ says }) => says).values()].flatMap((same) => shortened(same, 4))
-  const entries = [...groupedBy(distinct, ({ kind }) => kind).values()].flatMap((some) => shortened(some, entriesMax))
+  const distinct = [...groupBy(account.entries, ({ says }) => says).values()].flatMap((same) => shortened(same, 4))
+  const entries = [...groupBy(distinct, ({ kind }) => kind).values()].flatMap((some) => shortened(some, entriesMax))
   const rest = {
     at: seconds,
     source: "quorate",
@@ -91,7 +91,7 @@ export function failureIn<Property extends string>(
   { property, says }: { readonly property: Property; readonly says: string },
   cure: string | undefined,
 ): ApplicationFailure<Property> {
-  const lines = [...groupedBy(account.entries.slice(1), (one) => one.says)]
+  const lines = [...groupBy(account.entries.slice(1), (one) => one.says)]
     .filter(([line]) => line !== says)
     .map(([line, { length }]) => (length > 1 ? `${line} (${length} times)` : line))
   return {
@@ -111,5 +111,5 @@ export function failureIn<Property extends string>(
 export function untestable(obstacle: string, { excerpt = [], logs }: RunEvidence): QuorateError {
   const lines =
     excerpt.length > 0 ? [`From its log, ${logs}:`, ...excerpt.map((line) => `  ${line}`)] : ["It printed nothing."]
-  return new QuorateError("USAGE", [obstacle, ...lines].map(printable).join("\n"))
+  return new QuorateError("USAGE", [obstacle, ...lines].map(escapeControlCharacters).join("\n"))
 }

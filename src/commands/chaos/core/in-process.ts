@@ -1,4 +1,4 @@
-import { reason } from "../../../support/file.ts"
+import { describeFileError } from "../../../support/file.ts"
 import { isMap } from "../../../support/text.ts"
 import { jsonIn } from "../judge/fields.ts"
 import type { Host, Running } from "./launch.ts"
@@ -18,7 +18,7 @@ export function startProcess(command: readonly string[], host: Host, onReport: O
   const { ended, signal, kill } = startGroup(command, { env: host.env, onOut: take, onErr: take })
   ended.then(host.ended, (error) => {
     host.refuse(
-      `cannot start ${command[0]}: ${reason(error)}. Pass the program and its arguments separately, without quotes around the whole command`,
+      `cannot start ${command[0]}: ${describeFileError(error)}. Pass the program and its arguments separately, without quotes around the whole command`,
     )
     host.ended(undefined)
   })

@@ -2,7 +2,7 @@ import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, rmdirSync, wr
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
-import { reason } from "../../../support/file.ts"
+import { describeFileError } from "../../../support/file.ts"
 import type { RunLogLine } from "../types.ts"
 
 const linesKept = 20_000
@@ -43,7 +43,7 @@ export class RunLog {
       if (isFull) this.close()
     } catch (error) {
       this.close()
-      this.print("quorate", `error: the log file is incomplete: ${reason(error)}`)
+      this.print("quorate", `error: the log file is incomplete: ${describeFileError(error)}`)
     }
   }
 
@@ -58,7 +58,10 @@ function newFolderIn(parent: string): string {
     mkdirSync(parent, { recursive: true })
     return mkdtempSync(join(parent, "quorate-logs-"))
   } catch (error) {
-    throw new QuorateError("USAGE", `cannot keep logs in ${parent}: ${reason(error)}. Name another folder with --logs`)
+    throw new QuorateError(
+      "USAGE",
+      `cannot keep logs in ${parent}: ${describeFileError(error)}. Name another folder with --logs`,
+    )
   }
 }
 

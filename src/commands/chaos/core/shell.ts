@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { printable } from "../../../support/printable.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
 import { environmentOf, filled, type Places } from "../options/placeholders.ts"
 import { startGroup } from "./process-group.ts"
 import { type Scene, until } from "./scene.ts"
@@ -52,5 +52,5 @@ export async function runShell(
 export async function prepare(scene: Scene): Promise<void> {
   const { beforeRun, shouldStop } = scene.setup
   const error = beforeRun && (await runShell(scene, "--before-run", beforeRun))
-  if (error && !shouldStop?.()) throw new QuorateError("USAGE", printable(error))
+  if (error && !shouldStop?.()) throw new QuorateError("USAGE", escapeControlCharacters(error))
 }

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { type Events, livingIn, used } from "./events.ts"
 import type { Input } from "./ledger.ts"
 import { isDeadLetter, type Specification } from "./specification.ts"
@@ -18,7 +18,7 @@ export interface Consumption {
 
 export function consumptionOf(events: Events, inputs: readonly Input[], spec: Specification): Consumption {
   const committed = new Map(events.commit.map(({ partition, to }) => [partition, to]))
-  const fetches = groupedBy(events.fetch, ({ partition }) => partition)
+  const fetches = groupBy(events.fetch, ({ partition }) => partition)
   const living = livingIn(events).map(({ instance }) => instance)
   const inner = used(events, "commits").filter((topic) => !isDeadLetter(spec, topic))
   const isCommitted = ({ place }: Pick<Input, "place">): boolean =>

@@ -1,5 +1,5 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { counted, cut } from "../../../support/text.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { formatCount, truncateLine } from "../../../support/text.ts"
 import {
   amountsAmong,
   inputField,
@@ -28,15 +28,15 @@ export interface Difference {
 function valueText(content: Content): string {
   const text =
     fieldsOf(content).size <= 2 && isBinary(content.value ?? "") ? fieldsOf(content).get("value")?.[0] : content.value
-  return cut(text && /^[{[\d]/.test(text) ? text : JSON.stringify(text ?? null), 100)
+  return truncateLine(text && /^[{[\d]/.test(text) ? text : JSON.stringify(text ?? null), 100)
 }
 
 export const contentText = (content: Content): string =>
-  `${content.key === null ? "" : `the key ${cut(JSON.stringify(content.key), 60)} and `}the value ${valueText(content)}`
+  `${content.key === null ? "" : `the key ${truncateLine(JSON.stringify(content.key), 60)} and `}the value ${valueText(content)}`
 
 const idOf = ({ isTraced }: SinkBaseline, { ids }: Appearance): string | undefined => (isTraced ? ids[0] : undefined)
 const bySignature = (outputs: readonly Appearance[], fields: readonly string[]) =>
-  groupedBy(outputs, (one) => signatureOf(one, fields))
+  groupBy(outputs, (one) => signatureOf(one, fields))
 
 type Check = (expected: SinkBaseline, found: readonly Appearance[]) => Difference | undefined
 
@@ -90,7 +90,7 @@ const missingOutput: Check = (expected, found) => {
     let says = `the output with ${what} is missing from ${sink}`
     if (other) says = `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
     else if (count > 0)
-      says = `${sink} got ${counted(count, "output")} like that with ${what}, but ${same.length} without faults`
+      says = `${sink} got ${formatCount(count, "output")} like that with ${what}, but ${same.length} without faults`
     return { id: idOf(expected, wanted), isLoss: !other, says }
   }
   return undefined

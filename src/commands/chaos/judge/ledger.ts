@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import { type Events, type RunEvent, sinks } from "./events.ts"
 import { type Matches, matchesOf, type NameIndex, nameIndexOf } from "./matching.ts"
 import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "./specification.ts"
@@ -58,7 +58,7 @@ export const isForFailures = (spec: Specification, sink: string): boolean =>
 
 const matchesBySink = ({ output }: Events, index: NameIndex, { learnt, idField }: Specification): Ledger["matches"] =>
   new Map(
-    [...groupedBy(output, ({ sink }) => sink)].map(([sink, outputs]) => [
+    [...groupBy(output, ({ sink }) => sink)].map(([sink, outputs]) => [
       sink,
       matchesOf(outputs, index, learnt?.links.get(sink), idField),
     ]),

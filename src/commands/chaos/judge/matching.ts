@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import type { Name, RunEvent } from "./events.ts"
 import { fieldsOf, isBinary, isIdField, isNumeric, isSmallNumber, searchedMax, stringsIn } from "./fields.ts"
 
@@ -43,7 +43,7 @@ export type NameIndex = ReadonlyMap<string, readonly { readonly field: string; r
 /** Only a field that differs between all inputs of a topic identifies them. */
 export function nameIndexOf(items: readonly Named[]): NameIndex {
   const index = new Map<string, { field: string; id: string }[]>()
-  for (const ofTopic of groupedBy(items, ({ topic }) => topic).values()) {
+  for (const ofTopic of groupBy(items, ({ topic }) => topic).values()) {
     const columns = new Map<string, Map<string, string>>()
     const repeated = new Set<string>()
     for (const { id, names } of ofTopic)

@@ -1,4 +1,4 @@
-import { listed } from "../../../support/text.ts"
+import { formatList } from "../../../support/text.ts"
 import { addressText } from "../../../wire/url.ts"
 import { exitText } from "../core/events.ts"
 import { contentText } from "./differences.ts"
@@ -18,7 +18,9 @@ function obstacleAtStart(run: Standing): string | undefined {
     (topic) => ![...used(events, "reads"), ...used(events, "writes")].includes(topic),
   )
   const topics =
-    lacking.length > 0 ? `. It asked for ${listed(lacking)}, which did not exist. Pass --topic ${lacking.join()}` : ""
+    lacking.length > 0
+      ? `. It asked for ${formatList(lacking)}, which did not exist. Pass --topic ${lacking.join()}`
+      : ""
   const hasEnded = events.exit.some(({ isAsked }) => !isAsked)
   if (crash?.clash)
     return "another process has the application's port or lock. Stop it, or pass a free port, as in --env PORT={port}"
@@ -35,7 +37,7 @@ function obstacleAtStart(run: Standing): string | undefined {
   if (hasEnded) return `the application ended before it had processed an input${topics}`
   const read = used(events, "reads")
   return spec.input.length > 0 && !spec.input.some((topic) => read.includes(topic))
-    ? `the application never read ${listed(spec.input, "or")}${read.length > 0 ? `. It reads ${listed(read)}` : topics}`
+    ? `the application never read ${formatList(spec.input, "or")}${read.length > 0 ? `. It reads ${formatList(read)}` : topics}`
     : undefined
 }
 
@@ -56,7 +58,7 @@ function obstacleAtWork(run: Standing): string | undefined {
       !spec.output.includes(topic),
   )
   if (written.length > 0)
-    return `the application writes to ${listed(written)}. If that is its result, name it with --output. ${recordsHint(run)}`
+    return `the application writes to ${formatList(written)}. If that is its result, name it with --output. ${recordsHint(run)}`
   return namedSinks(spec).length === 0
     ? "the application reads its input, but no output was seen. Name a topic with --output, a query of what it stored with --results, or a pattern for its log with --processed"
     : undefined
@@ -81,6 +83,6 @@ export function unusedIn({ events, spec, stored }: Standing): string | undefined
   const fields = [...new Set(stored.flatMap(({ output }) => [...fieldsOf(output).keys()]))]
   const { idField } = spec
   return idField !== undefined && fields.length > 0 && !fields.includes(idField)
-    ? `--id-field: no output has the field ${idField}. They have ${listed(fields.slice(0, 20))}`
+    ? `--id-field: no output has the field ${idField}. They have ${formatList(fields.slice(0, 20))}`
     : undefined
 }

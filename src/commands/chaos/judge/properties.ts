@@ -1,4 +1,4 @@
-import { counted, listed } from "../../../support/text.ts"
+import { formatCount, formatList } from "../../../support/text.ts"
 import { exitText } from "../core/events.ts"
 import type { ApplicationProperty } from "../types.ts"
 import { contentText } from "./differences.ts"
@@ -14,7 +14,7 @@ const about = ([id, ...more]: readonly string[], says: string): Finding | undefi
     ? undefined
     : {
         id,
-        says: `${id} ${says}${more.length > 0 ? `. The same is true of ${counted(more.length, "other record")}` : ""}`,
+        says: `${id} ${says}${more.length > 0 ? `. The same is true of ${formatCount(more.length, "other record")}` : ""}`,
       }
 
 /** Why the run ended before the application had caught up. */
@@ -58,7 +58,7 @@ function atLeastOnce(run: Standing): Judged {
   const says =
     lacking.length === 0
       ? "was never processed"
-      : `is ${has.length > 0 ? `in ${listed(has)}, but ` : ""}missing from ${lacking.join(" and ")}`
+      : `is ${has.length > 0 ? `in ${formatList(has)}, but ` : ""}missing from ${lacking.join(" and ")}`
   return [
     run.inputs.filter(({ outcome }) => outcome === "accepted").length,
     about(
@@ -89,7 +89,7 @@ function sameAsBaseline({ comparisons, difference, inputs, isPassed, deliveries,
   if (difference === undefined) return [comparisons]
   if (!inputs.every(isPassed) && events.end[0]?.ending !== "caught-up") return [0]
   const repeats = difference.isLoss || difference.isBehind ? [] : inputs.filter((input) => deliveries(input) > 1)
-  const remark = `. This may come from duplicates, which at-least-once delivery allows: Kafka delivered ${counted(repeats.length, "input")} again`
+  const remark = `. This may come from duplicates, which at-least-once delivery allows: Kafka delivered ${formatCount(repeats.length, "input")} again`
   return [comparisons, { id: difference.id, says: `${difference.says}${repeats.length > 0 ? remark : ""}` }]
 }
 

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { faultKinds } from "../catalogue.ts"
 import { inputField, signatureOf } from "./baseline.ts"
 import { contentText } from "./differences.ts"
@@ -22,7 +22,7 @@ const pairsIn = (all: readonly Appearance[]): readonly { readonly id: string; re
   all.flatMap(({ output, ids }) => ids.map((id) => ({ id, output })))
 
 function reportCounts({ report }: Events): (what: RunEvent<"report">["what"], id: string) => number {
-  const groups = groupedBy(report, ({ what, id }) => `${what} ${id}`)
+  const groups = groupBy(report, ({ what, id }) => `${what} ${id}`)
   return (what, id) => groups.get(`${what} ${id}`)?.length ?? 0
 }
 
@@ -39,7 +39,7 @@ export function inOrder({ events, inputs, stored }: Standing): Judged {
       ? []
       : { id, lane: `${output.place?.partition ?? output.sink} ${input?.topic} ${key}` }
   })
-  const steps = [...groupedBy(keyed, ({ lane }) => lane).values()].flatMap((same) =>
+  const steps = [...groupBy(keyed, ({ lane }) => lane).values()].flatMap((same) =>
     [...new Set(same.map(({ id }) => id))].map((id, at, ids) => ({ id, before: ids[at - 1] ?? id })).slice(1),
   )
   const late = steps.find(({ id, before }) => (ranks.get(id) ?? 0) < (ranks.get(before) ?? 0))
@@ -61,8 +61,8 @@ function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[]
     return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
       // With fewer inputs, different outputs can become equal.
       if (events.cleaned.length > 0 && !fields.includes(inputField)) return []
-      const expected = groupedBy(outputs, (one) => signatureOf(one, fields))
-      const found = groupedBy(
+      const expected = groupBy(outputs, (one) => signatureOf(one, fields))
+      const found = groupBy(
         stored.filter(({ output }) => (hasCounts || isTable) && output.sink === sink),
         (one) => signatureOf(one, fields),
       )
@@ -76,7 +76,7 @@ function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[]
   const count = reportCounts(events)
   const ids = new Set(inputs.map(({ id }) => id))
   const pairs = pairsIn(stored).filter(({ output }) => isEvidence(spec, output.sink))
-  return [...groupedBy(pairs, ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
+  return [...groupBy(pairs, ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
     const [{ id }] = same
     // A producer that starts again may send its records again.
     return { id, same, allowed: ids.has(id) ? 1 : Math.max(count("sent", id), count("acknowledged", id), 1) }

@@ -1,4 +1,4 @@
-import { listed } from "../../../support/text.ts"
+import { formatList } from "../../../support/text.ts"
 import { exitText } from "../core/events.ts"
 import type { ApplicationProperty, FaultRun } from "../types.ts"
 import { crashesIn, sinks, used } from "./events.ts"
@@ -51,7 +51,7 @@ function flawIn({ events, spec, matches }: Standing): Doubt | undefined {
     if (rivals && isJudged(spec, sink))
       return {
         cause: "ambiguous",
-        says: `in ${sink}, both ${listed(rivals.map((field) => `"${field}"`))} could be the id of the input. Name the right one with --id-field`,
+        says: `in ${sink}, both ${formatList(rivals.map((field) => `"${field}"`))} could be the id of the input. Name the right one with --id-field`,
       }
   return undefined
 }
@@ -129,7 +129,7 @@ function shortcomingIn(run: Standing): Doubt | undefined {
     return { cause: "start", says: `without any fault, ${exitText(crash)}` }
   const empty = mainSinks(spec).find((sink) => !matches.has(sink))
   if (empty !== undefined && (events.fault.length === 0 || (!spec.learnt && isFed(spec)))) {
-    const others = matches.size > 0 ? `, and all inputs went to ${listed([...matches.keys()])}` : ""
+    const others = matches.size > 0 ? `, and all inputs went to ${formatList([...matches.keys()])}` : ""
     const option =
       { [sinks.results]: "--results", [sinks.log]: "--processed" }[empty] ?? "--output, or name it with --dead-letter"
     return { cause: "empty", says: `${empty} stayed empty${others}. ${recordsHint(run)}. Otherwise check ${option}` }

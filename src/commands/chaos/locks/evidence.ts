@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { type Entry, entry, ofInstances } from "../core/entries.ts"
 import { type Account, evidenceIn, failureIn } from "../core/evidence.ts"
 import type { Failed } from "../core/outcome.ts"
@@ -17,7 +17,7 @@ const nodesLeftIn = ({ node }: LockEvents): readonly LockEvent<"node">[] =>
   [...new Map(node.map((one) => [one.path, one])).values()].filter(({ isOwned }) => isOwned)
 
 function ofWork(events: LockEvents): readonly Entry[] {
-  return [...groupedBy(workIn(events), ({ term }) => term)].flatMap(([term, reports]) => {
+  return [...groupBy(workIn(events), ({ term }) => term)].flatMap(([term, reports]) => {
     const [{ instance, token }] = reports
     // One late report may have been under way.
     const [, late] = reports.filter(({ at }) => isReleased(term, at))
@@ -60,7 +60,7 @@ function ofStall(events: LockEvents, at: number): readonly Entry[] {
 
 function entriesOf({ events, breach, seconds }: LockRun): readonly Entry[] {
   const { fault, recovery, session, sessionEnd } = events
-  const renewed = [...groupedBy(session, ({ instance }) => instance).values()].flatMap((own) => own.slice(1))
+  const renewed = [...groupBy(session, ({ instance }) => instance).values()].flatMap((own) => own.slice(1))
   return [
     ...ofInstances(events),
     ...ofWork(events),

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { mentions, namesInBraces, placeholderLike, proxyNames } from "./placeholders.ts"
 import type { Setup } from "./setup.ts"
@@ -19,7 +19,7 @@ export function rejectConflicts(setup: Setup): void {
 }
 
 function repeatedIn<T>(values: readonly T[]): T | undefined {
-  return [...groupedBy(values, (one) => one)].find(([one, same]) => one !== undefined && same.length > 1)?.[0]
+  return [...groupBy(values, (one) => one)].find(([one, same]) => one !== undefined && same.length > 1)?.[0]
 }
 
 function* inInputs({ input, output, deadLetter, records, load }: Setup): Conflicts {

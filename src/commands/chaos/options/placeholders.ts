@@ -1,5 +1,5 @@
-import { plain } from "../../../support/nearest.ts"
-import { distance } from "../../../support/similar-names.ts"
+import { normaliseName } from "../../../support/nearest.ts"
+import { editDistance } from "../../../support/similar-names.ts"
 import { addressText } from "../../../wire/url.ts"
 import { brokerVariables, instanceVariables, runVariables, zooKeeperVariables } from "./variables.ts"
 
@@ -28,9 +28,10 @@ export const proxyNames = (index: number): readonly [string, string, string] => 
 /** The placeholder that a name is, or misses by one typing error. */
 export function placeholderLike(name: string): string | undefined {
   const names = [...fixedNames, ...proxyNames(Number(/[1-9]\d*/.exec(name) ?? 1) - 1)]
-  const letters = (word: string): string => [...plain(word)].sort().join("")
+  const letters = (word: string): string => [...normaliseName(word)].sort().join("")
   return (
-    names.find((one) => letters(one) === letters(name)) ?? names.find((one) => distance(plain(name), plain(one)) === 1)
+    names.find((one) => letters(one) === letters(name)) ??
+    names.find((one) => editDistance(normaliseName(name), normaliseName(one)) === 1)
   )
 }
 
@@ -82,11 +83,11 @@ export function withCodeEscaped(command: readonly string[]): readonly string[] {
 export function environmentOf(env: Readonly<Record<string, string>>, places: Places): NodeJS.ProcessEnv {
   const addresses = places.zookeeper ? zooKeeperVariables : brokerVariables
   // Spring and .NET also read other spellings, such as SPRING_KAFKA_BOOTSTRAPSERVERS.
-  const bySpelling = new Map(Object.entries(addresses).map(([name, value]) => [plain(name), value]))
+  const bySpelling = new Map(Object.entries(addresses).map(([name, value]) => [normaliseName(name), value]))
   const defaults: Record<string, string> = { ...instanceVariables, ...addresses, ...runVariables }
   const all = { ...process.env }
   for (const name of Object.keys(all)) {
-    const address = bySpelling.get(plain(name))
+    const address = bySpelling.get(normaliseName(name))
     if (address) defaults[name] = address
     else if (name in instanceVariables && !(name in env)) delete defaults[name]
   }

@@ -1,4 +1,4 @@
-import { listed } from "../../../support/text.ts"
+import { formatList } from "../../../support/text.ts"
 import { inputField, type SinkBaseline } from "../judge/baseline.ts"
 import { isTopic, used } from "../judge/events.ts"
 import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "../judge/specification.ts"
@@ -6,7 +6,7 @@ import type { Standing } from "../judge/standing.ts"
 import type { Setup } from "../options/setup.ts"
 
 const someOf = (names: readonly string[]): string =>
-  listed(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
+  formatList(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
 
 function comparisonNote({ sink, isTraced, fields, lastFields, totals, leftOut }: SinkBaseline): string {
   const last = lastFields.filter((field) => !fields.includes(field))
@@ -36,7 +36,9 @@ export function retentionNotes({ set = {}, topics = {} }: Setup): readonly strin
   const names = [...new Set(all.flatMap(Object.keys))].filter((name) => /^(log\.)?retention\./.test(name))
   return names.length === 0
     ? []
-    : [`Retention (${listed(names)}) applies only in the fault compact, to topics with cleanup.policy=compact,delete`]
+    : [
+        `Retention (${formatList(names)}) applies only in the fault compact, to topics with cleanup.policy=compact,delete`,
+      ]
 }
 
 /** What a verdict covers, and which option would cover more. `first` is the first run without faults. */
@@ -62,10 +64,10 @@ export function notesOn(
       inputs.length > 0 &&
       inUse.length > 1 &&
       requiredSinks(spec).length === 0 &&
-      `An input counted as processed if it reached ${listed(inUse, "or")}. To require all of them, pass --expect each-output`,
-    dead.length > 0 && `Inputs that went to ${listed(dead)} counted as handled`,
+      `An input counted as processed if it reached ${formatList(inUse, "or")}. To require all of them, pass --expect each-output`,
+    dead.length > 0 && `Inputs that went to ${formatList(dead)} counted as handled`,
     unjudged.length > 0 &&
-      `Not checked: ${listed(unjudged)}, which the application also writes. Add --output to check it`,
+      `Not checked: ${formatList(unjudged)}, which the application also writes. Add --output to check it`,
     rejected > 0 && `Even without faults, the service did not accept ${rejected} of ${inputs.length} requests`,
     storesElsewhere &&
       used(events, "calls").length === 0 &&

@@ -1,5 +1,5 @@
 import type { Undo } from "../../../serve/index.ts"
-import { listed } from "../../../support/text.ts"
+import { formatList } from "../../../support/text.ts"
 import { compact, compactedTopics } from "./compaction.ts"
 import { delayMs, downMs, type Effect, type Effects, type Strike } from "./effects.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
@@ -148,7 +148,7 @@ export const clusterEffects: Effects = {
       ),
   }),
   compact: (at) => ({
-    says: `the log cleaner runs on ${listed(compactedTopics(at))}`,
+    says: `the log cleaner runs on ${formatList(compactedTopics(at))}`,
     lanes: allLanes(at),
     attempt: () => compact(at),
   }),

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse, request as sen
 import { unescape as decoded } from "node:querystring"
 import { buffer } from "node:stream/consumers"
 import { QuorateError } from "../../../support/errors.ts"
-import { cut } from "../../../support/text.ts"
+import { truncateLine } from "../../../support/text.ts"
 import { listen } from "../../../wire/listen.ts"
 import { isListening } from "../core/ports.ts"
 import type { EventData, Name } from "../judge/events.ts"
@@ -78,9 +78,9 @@ export async function openHttpFront(stage: Stage, pace: Pace): Promise<number> {
     const outcome = outcomeOf(stage, input.id, status)
     if (outcome === "unknown") failed.set(text, index)
     const names = [...input.names, ...(reply && outcome === "accepted" ? namesInReply(reply) : [])]
-    const answer = reply ? `the response ${status} ${cut(`${reply.body}`, 100)}`.trim() : "no response"
+    const answer = reply ? `the response ${status} ${truncateLine(`${reply.body}`, 100)}`.trim() : "no response"
     if (!journal.isOver)
-      journal.add("input", { ...input, names, outcome, says: `${cut(text.trim(), 120)} gets ${answer}` })
+      journal.add("input", { ...input, names, outcome, says: `${truncateLine(text.trim(), 120)} gets ${answer}` })
     return reply
   }
   async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {

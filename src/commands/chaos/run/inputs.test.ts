@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { partitionOfKey } from "../../../wire/kafka/partitioner.ts"
 import { setupOf } from "../options/setup.ts"
 import type { ChaosOptions } from "../types.ts"
@@ -35,9 +35,7 @@ test("the records of a join are where Kafka's producer would put them", () => {
 
 test("the runs of a baseline differ in their order, but not within a partition", () => {
   const runs = [0, 1, 2].map((interleaving) => fixed({ ...twoTopics, expect: "baseline" }, undefined, interleaving))
-  const [first, ...others] = runs.map((records) =>
-    groupedBy(records, ({ topic, partition }) => `${topic}-${partition}`),
-  )
+  const [first, ...others] = runs.map((records) => groupBy(records, ({ topic, partition }) => `${topic}-${partition}`))
   expect(new Set(runs.map((records) => JSON.stringify(records))).size).toBe(3)
   expect(others).toEqual([first, first])
 })

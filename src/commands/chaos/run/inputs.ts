@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import { partitionOfKey } from "../../../wire/kafka/partitioner.ts"
 import { isBinary } from "../judge/fields.ts"
 import type { InputRecord } from "../types.ts"
@@ -38,7 +38,7 @@ export function generatedAt(
 
 /** The id is the key, if that is text and unique. */
 function placed(records: readonly GivenRecord[], { input }: RunSetup, widths: Widths): readonly PlacedRecord[] {
-  const byKey = groupedBy(records, ({ id, key }) => id ?? contentOf(key))
+  const byKey = groupBy(records, ({ id, key }) => id ?? contentOf(key))
   const lanes = new Map<string | number, number>()
   return records.map((record, index) => {
     const key = contentOf(record.key)

@@ -1,5 +1,5 @@
 import { type ServedCluster, startCluster } from "../../../serve/index.ts"
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { runShell } from "../core/shell.ts"
 import { feed } from "./feed.ts"
@@ -49,7 +49,7 @@ function capture(cluster: ServedCluster): () => readonly GivenRecord[] {
 export async function runLoad(stage: Stage, pace: Pace, command: string): Promise<boolean> {
   const { setup, journal, cluster, defer } = stage
   const topics = Object.fromEntries(
-    [...groupedBy(partitionsOf(cluster), ({ topic }) => topic)].map(([topic, { length }]) => [topic, length]),
+    [...groupBy(partitionsOf(cluster), ({ topic }) => topic)].map(([topic, { length }]) => [topic, length]),
   )
   const own = await startCluster({ brokers: 1, kafka: setup.kafka, topics })
   defer(own.stop)

@@ -1,5 +1,5 @@
 import { startCluster } from "../../../serve/index.ts"
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import type { RunLog } from "../core/log.ts"
 import type { Order, Outcome } from "../core/outcome.ts"
 import { type Scene, withScene } from "../core/scene.ts"
@@ -103,5 +103,5 @@ function stepOf({ events, spec, inputs, stored, missing: [gap] }: Standing): str
   if (isFed(spec) && inputs.length === 0) return "the application is starting"
   if (events.fed.length > 0)
     return `waiting for ${gap && spec.expect !== "baseline" ? gap.input.id : "the last outputs"}`
-  return `${counted(events.fault.length, "fault")}, ${counted(stored.length, "output")}`
+  return `${formatCount(events.fault.length, "fault")}, ${formatCount(stored.length, "output")}`
 }

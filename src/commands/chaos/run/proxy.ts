@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { reason } from "../../../support/file.ts"
+import { describeFileError } from "../../../support/file.ts"
 import type { Address } from "../../../wire/dial.ts"
 import type { Listener } from "../../../wire/listen.ts"
 import type { RelayConnection, RelayInterceptor, RelaySide } from "../../../wire/relay.ts"
@@ -52,10 +52,10 @@ export async function openProxy(
       return bytes
     }
   }
-  const onError = (error: Error): void => log.print(lane, `error: ${reason(error)}`)
+  const onError = (error: Error): void => log.print(lane, `error: ${describeFileError(error)}`)
   const open = (): Promise<Listener> =>
     startRelay({ target, port, intercept, onError }).catch((error) => {
-      throw new QuorateError("USAGE", `--proxy: cannot listen on port ${port}: ${reason(error)}`)
+      throw new QuorateError("USAGE", `--proxy: cannot listen on port ${port}: ${describeFileError(error)}`)
     })
   let listener = open()
   async function refuse(until: Promise<unknown>): Promise<void> {

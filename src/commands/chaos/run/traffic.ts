@@ -1,5 +1,5 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import { isMap } from "../../../support/text.ts"
 import type { Struct } from "../../../wire/kafka/codec.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
@@ -57,7 +57,7 @@ export class Traffic {
           to,
         })),
       )
-      for (const [partition, offsets] of groupedBy(all, (one) => one.partition)) {
+      for (const [partition, offsets] of groupBy(all, (one) => one.partition)) {
         const slowest = offsets.reduce((one, other) => (other.to < one.to ? other : one))
         const from = this.#committed.get(partition)
         if (offsets.length < groups.size || from === slowest.to || partition.replace(/-\d+$/, "") !== topic) continue

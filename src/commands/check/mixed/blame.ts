@@ -1,29 +1,29 @@
 import { retrace, shorten } from "../../../engine/index.ts"
-import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
+import type { KnownBug } from "../../../formats/spec/known-defects.ts"
 import { failsWithOriginalRules } from "./control.ts"
-import type { Finding, Subjects, Variation } from "./subjects.ts"
+import type { ScenarioVariation, SearchFinding, SubjectBuilder } from "./subjects.ts"
 
 /** What a search knows, to decide whose fault a violation is. */
-export interface Judging {
-  readonly subjects: Subjects
-  readonly knownDefects: readonly KnownDefect[]
+export interface BlameContext {
+  readonly subjects: SubjectBuilder
+  readonly knownDefects: readonly KnownBug[]
   readonly shouldStop: () => boolean
 }
 
 /** A finding, and the known bug that it belongs to, if it belongs to one. */
-export interface Blamed extends Finding {
-  readonly defect?: string
+export interface BlamedFinding extends SearchFinding {
+  readonly knownBug?: string
 }
 
 /** States that it may cost to remove the needless steps of a trace. */
 const droppingMax = 2_000
 
 /** The same finding in a changed variation, if its steps violate the property there too. */
-export function movedTo(
-  subjects: Subjects,
-  { variation, violation }: Finding,
-  change: Partial<Variation>,
-): Finding | undefined {
+export function reproduceIn(
+  subjects: SubjectBuilder,
+  { variation, violation }: SearchFinding,
+  change: Partial<ScenarioVariation>,
+): SearchFinding | undefined {
   const changed = { ...variation, ...change }
   const subject = subjects(changed)
   const again = subject && retrace(subject.model, subject.properties, violation)
@@ -33,10 +33,10 @@ export function movedTo(
 
 /** A finding without the steps that it does not need. */
 export function withoutNeedlessSteps(
-  { subjects, shouldStop }: Judging,
-  { variation, violation }: Finding,
+  { subjects, shouldStop }: BlameContext,
+  { variation, violation }: SearchFinding,
   statesMax = droppingMax,
-): Finding {
+): SearchFinding {
   const subject = subjects(variation)
   const options = { how: "dropping", statesMax, shouldStop } as const
   return { variation, violation: subject ? shorten(subject.model, subject.properties, violation, options) : violation }
@@ -47,8 +47,8 @@ export function withoutNeedlessSteps(
  * so the trace loses its needless steps first. A violation of no bug is returned with the fixes of all suspects. One that needs
  * both a known bug and a user's rule belongs to that rule, and is returned without further fixes.
  */
-export function blame(judging: Judging, found: Finding): Blamed {
-  const { subjects, knownDefects } = judging
+export function blame(blameContext: BlameContext, found: SearchFinding): BlamedFinding {
+  const { subjects, knownDefects } = blameContext
   const { corrected } = found.variation
   const { property, healing } = found.violation
   const suspects = knownDefects
@@ -56,14 +56,14 @@ export function blame(judging: Judging, found: Finding): Blamed {
     .toSorted((a, b) => Number(b.property === property) - Number(a.property === property))
     .map(({ id }) => id)
   if (suspects.length === 0) return found
-  const despite = (finding: Finding, ids: readonly string[]) =>
-    movedTo(subjects, finding, { corrected: [...corrected, ...ids] })
-  const whole = despite(found, suspects)
+  const reproduceWithFixes = (finding: SearchFinding, ids: readonly string[]) =>
+    reproduceIn(subjects, finding, { corrected: [...corrected, ...ids] })
+  const whole = reproduceWithFixes(found, suspects)
   if (whole !== undefined) return whole
-  const short = withoutNeedlessSteps(judging, found)
-  const remaining = despite(short, suspects)
+  const short = withoutNeedlessSteps(blameContext, found)
+  const remaining = reproduceWithFixes(short, suspects)
   if (remaining !== undefined) return remaining
-  const isRemovedBy = (ids: readonly string[]): boolean => despite(short, ids) === undefined
+  const isRemovedBy = (ids: readonly string[]): boolean => reproduceWithFixes(short, ids) === undefined
   // Each try builds a model. So after the likeliest suspect, the others are halved.
   let [cleared, enough] = isRemovedBy(suspects.slice(0, 1)) ? [0, 1] : [1, suspects.length]
   while (cleared + 1 < enough) {
@@ -71,8 +71,9 @@ export function blame(judging: Judging, found: Finding): Blamed {
     if (isRemovedBy(suspects.slice(0, middle))) enough = middle
     else cleared = middle
   }
-  const defect = suspects[enough - 1] as string
+  const knownBug = suspects[enough - 1] as string
   // A control that was cut short is no evidence against the user's rule.
-  const isKnown = failsWithOriginalRules(subjects, short, defect, judging.shouldStop) || judging.shouldStop()
-  return isKnown ? { ...short, defect } : short
+  const isKnown =
+    failsWithOriginalRules(subjects, short, knownBug, blameContext.shouldStop) || blameContext.shouldStop()
+  return isKnown ? { ...short, knownBug } : short
 }

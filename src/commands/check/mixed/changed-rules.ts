@@ -1,8 +1,8 @@
 import { replacedRules } from "../../../formats/spec/extension.ts"
-import { jobCount, newJobs } from "./jobs.ts"
-import type { Plan } from "./plan.ts"
+import { countJobs, newJobs } from "./jobs.ts"
+import type { SearchPlan } from "./plan.ts"
 import { searchCell } from "./search-cell.ts"
-import type { Subjects, Variation } from "./subjects.ts"
+import type { ScenarioVariation, SubjectBuilder } from "./subjects.ts"
 import type { SearchedCell, SearchTally } from "./tally.ts"
 
 /** What a search saw of a rule that differs from the release's. */
@@ -16,17 +16,17 @@ export interface ChangedRuleReport {
 }
 
 /** The names of all changed rules, as reports have them. */
-export const listChangedRules = ({ chosenRules = [], system }: Plan): readonly string[] => [
+export const listChangedRules = ({ chosenRules = [], system }: SearchPlan): readonly string[] => [
   ...chosenRules.map(({ id, value }) => `${id}=${value}`),
   ...replacedRules(system),
 ]
 
 /** A variation with the originals of some changed rules. */
 export function undoRules(
-  { chosenRules = [], system }: Plan,
-  variation: Variation,
+  { chosenRules = [], system }: SearchPlan,
+  variation: ScenarioVariation,
   rules: readonly string[],
-): Variation {
+): ScenarioVariation {
   const undone = chosenRules.filter(({ id, value }) => rules.includes(`${id}=${value}`))
   return {
     ...variation,
@@ -36,8 +36,8 @@ export function undoRules(
 }
 
 export function reportChangedRules(
-  plan: Plan,
-  subjects: Subjects,
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
   { differingRuns = {}, broken }: SearchTally,
   shouldStop: () => boolean,
 ): readonly ChangedRuleReport[] {
@@ -51,13 +51,13 @@ export function reportChangedRules(
 }
 
 /** Whether one of the plan's exhaustive searches has another number of states with the original rule. */
-function changesSweeps(plan: Plan, subjects: Subjects, rule: string, shouldStop: () => boolean): boolean {
-  const finite: Plan = { ...plan, isEndless: false, withoutTraces: "all" }
+function changesSweeps(plan: SearchPlan, subjects: SubjectBuilder, rule: string, shouldStop: () => boolean): boolean {
+  const finite: SearchPlan = { ...plan, isEndless: false, withoutTraces: "all" }
   const tasksOf = newJobs(finite, subjects)
   const corrected = plan.knownDefects.map(({ id }) => id)
-  for (let number = 0; number < jobCount(finite) && !shouldStop(); number += 1)
+  for (let number = 0; number < countJobs(finite) && !shouldStop(); number += 1)
     for (const cell of tasksOf(number, corrected).filter((task) => "of" in task)) {
-      const searchIn = (variation: Variation): SearchedCell | undefined => {
+      const searchIn = (variation: ScenarioVariation): SearchedCell | undefined => {
         const subject = subjects(variation)
         return subject && searchCell(subject, cell, shouldStop).searched
       }

@@ -1,9 +1,9 @@
 import { isNotice, type Watch } from "../../../engine/index.ts"
 import { type DistinctStates, newDistinctStates } from "../../../engine/random/distinct-states.ts"
-import { jobCount } from "./jobs.ts"
-import type { Plan } from "./plan.ts"
-import type { Subject } from "./subjects.ts"
-import { nothing, type SearchTally, sum } from "./tally.ts"
+import { countJobs } from "./jobs.ts"
+import type { SearchPlan } from "./plan.ts"
+import type { SearchSubject } from "./subjects.ts"
+import { addTallies, emptyTally, type SearchTally } from "./tally.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
 /** A goal may be unreachable, so the search for it ends at this multiple of the planned runs. */
@@ -12,13 +12,13 @@ const goalRunsFactor = 3
 export const statesSeenMax = 1_000_000
 
 /** The results of a search so far. */
-export class Collected {
-  tally: SearchTally = nothing
+export class ResultCollector {
+  tally: SearchTally = emptyTally
   readonly states: DistinctStates = newDistinctStates(statesSeenMax)
-  readonly #plan: Plan
+  readonly #plan: SearchPlan
   readonly #watch: Partial<Watch>
 
-  constructor(plan: Plan, watch: Partial<Watch>) {
+  constructor(plan: SearchPlan, watch: Partial<Watch>) {
     this.#plan = plan
     this.#watch = watch
   }
@@ -26,7 +26,7 @@ export class Collected {
   /** Adds results up to the first violation. Shards that take turns are not in order, so all of them count. */
   add(results: Iterable<JobResult>): void {
     for (const result of results) {
-      this.tally = sum(this.tally, result.tally)
+      this.tally = addTallies(this.tally, result.tally)
       for (const hashes of result.states) this.states.addAll(hashes)
       const { runs, steps, depth, broken } = this.tally
       const distinct = this.states.count()
@@ -36,12 +36,12 @@ export class Collected {
   }
 
   /** Adds runs while a goal of the scenario is missing. */
-  reachGoals(own: Subject, work: (order: JobOrder) => JobResult, shouldStop: () => boolean): void {
+  reachGoals(own: SearchSubject, work: (order: JobOrder) => JobResult, shouldStop: () => boolean): void {
     const goals = own.properties.filter((one) => one.kind === "sometimes" && !isNotice(one))
     const isOpen = (): boolean => this.tally.broken === null && goals.some(({ name }) => !this.tally.judged[name])
     const corrected = this.#plan.knownDefects.map(({ id }) => id)
     const end = goalRunsFactor * this.#plan.runs
-    for (let number = jobCount(this.#plan); this.tally.runs < end && isOpen() && !shouldStop(); number += 1)
+    for (let number = countJobs(this.#plan); this.tally.runs < end && isOpen() && !shouldStop(); number += 1)
       this.add([work({ number, corrected })])
   }
 }

@@ -1,12 +1,12 @@
 /** Two or three kinds, by their ranks from 0. In a triple, one kind may stand twice. */
-export type Combination = readonly number[]
+export type FaultCombination = readonly number[]
 
 const ranksBelow = (count: number): readonly number[] => Array.from({ length: count }, (_, rank) => rank)
 
 /** The pairs whose last kind has this rank. */
-const pairsEndingIn = (last: number): readonly Combination[] => ranksBelow(last).map((first) => [first, last])
+const pairsEndingIn = (last: number): readonly FaultCombination[] => ranksBelow(last).map((first) => [first, last])
 
-const triplesEndingIn = (last: number): readonly Combination[] =>
+const triplesEndingIn = (last: number): readonly FaultCombination[] =>
   ranksBelow(last + 1)
     .flatMap((second) => ranksBelow(second + 1).map((first) => [first, second, last]))
     .filter(([first]) => first !== last)
@@ -15,7 +15,7 @@ const triplesEndingIn = (last: number): readonly Combination[] =>
  * All pairs and triples of some kinds, those of the first kinds first. So a search that is stopped has covered all pairs of some
  * kinds. There are far more triples than pairs, so those of a kind wait until the pairs have reached the square of its rank.
  */
-export function combinationsOf(kinds: number): readonly Combination[] {
+export function listCombinations(kinds: number): readonly FaultCombination[] {
   if (kinds < 2) return [ranksBelow(kinds)]
   return ranksBelow(kinds)
     .flatMap((rank) => [

@@ -1,39 +1,39 @@
 import type { Step } from "../../../engine/index.ts"
-import { type Difference, findDifferences } from "../../../engine/random/differences.ts"
+import { findDifferences, type ModelDifference } from "../../../engine/random/differences.ts"
 import { followSteps, type RunPath } from "../../../engine/random/path.ts"
 import { listChangedRules, undoRules } from "./changed-rules.ts"
-import type { Plan } from "./plan.ts"
-import type { Subjects, Variation } from "./subjects.ts"
+import type { SearchPlan } from "./plan.ts"
+import type { ScenarioVariation, SubjectBuilder } from "./subjects.ts"
 
 /** A run in which the changed rules and their originals disagree. It is plain data, for other threads. */
-export interface DifferingRun extends Difference {
-  readonly variation: Variation
+export interface DifferingRun extends ModelDifference {
+  readonly variation: ScenarioVariation
   readonly steps: readonly Step[]
 }
 
 /** Compares the runs and traces of one job with the original rules. */
 export class RuleComparison {
-  readonly #plan: Plan
-  readonly #subjects: Subjects
+  readonly #plan: SearchPlan
+  readonly #subjects: SubjectBuilder
   readonly #rules: readonly string[]
   readonly #kept = new Map<string, DifferingRun>()
   readonly #runs = new Map<string, number>()
   /** How often each replaced rule had returned another result than its original before this job. */
   readonly #differencesBefore: ReadonlyMap<string, number>
 
-  constructor(plan: Plan, subjects: Subjects) {
+  constructor(plan: SearchPlan, subjects: SubjectBuilder) {
     this.#plan = plan
     this.#subjects = subjects
     this.#rules = listChangedRules(plan)
     this.#differencesBefore = countDifferences(plan)
   }
 
-  addRun(variation: Variation, path: RunPath<object>): void {
+  addRun(variation: ScenarioVariation, path: RunPath<object>): void {
     for (const rule of this.#compare(variation, path, true)) this.#runs.set(rule, (this.#runs.get(rule) ?? 0) + 1)
   }
 
   /** A trace shows an effect, but is no run. */
-  addTrace(variation: Variation, steps: readonly Step[]): void {
+  addTrace(variation: ScenarioVariation, steps: readonly Step[]): void {
     const model = this.#subjects(variation)?.model
     if (model === undefined) return
     for (const rule of this.#compare(variation, followSteps(model, steps), false))
@@ -54,7 +54,7 @@ export class RuleComparison {
   }
 
   /** Keeps the differences of a path, and returns the rules that cause some. */
-  #compare(variation: Variation, path: RunPath<object>, isWatched: boolean): readonly string[] {
+  #compare(variation: ScenarioVariation, path: RunPath<object>, isWatched: boolean): readonly string[] {
     const differences = [...this.#differences(variation, path, this.#rules, isWatched)]
     if (differences.length === 0) return []
     const steps = path.steps.map(({ action, choice }) => ({ action, choice }))
@@ -68,11 +68,11 @@ export class RuleComparison {
   }
 
   *#differences(
-    variation: Variation,
+    variation: ScenarioVariation,
     path: RunPath<object>,
     rules: readonly string[],
     isWatched: boolean,
-  ): Generator<Difference> {
+  ): Generator<ModelDifference> {
     const changed = this.#subjects(variation, isWatched)
     const original = this.#subjects(undoRules(this.#plan, variation, rules), isWatched)
     if (changed && original) yield* findDifferences(changed.model, original.model, path)
@@ -80,5 +80,5 @@ export class RuleComparison {
   }
 }
 
-const countDifferences = ({ system }: Plan): ReadonlyMap<string, number> =>
+const countDifferences = ({ system }: SearchPlan): ReadonlyMap<string, number> =>
   new Map(Object.entries(system.extension?.usage ?? {}).map(([rule, { differences }]) => [rule, differences]))

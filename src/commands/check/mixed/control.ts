@@ -1,9 +1,9 @@
-import { type Focus, type Model, retrace, sample, type Violation } from "../../../engine/index.ts"
+import { type Model, type RunFocus, retrace, sampleRuns, type Violation } from "../../../engine/index.ts"
 import type { Step } from "../../../engine/step.ts"
 import { hasStoredTrace, readStoredTrace } from "../../../formats/trace/stored.ts"
 import { searchCell } from "./search-cell.ts"
-import { type Finding, type Subjects, spentIn, type Variation } from "./subjects.ts"
-import type { Cell } from "./sweep.ts"
+import { countSpentBudgets, type ScenarioVariation, type SearchFinding, type SubjectBuilder } from "./subjects.ts"
+import type { SweepCell } from "./sweep.ts"
 
 /** The effort of one control. It has only the few faults of one counterexample, so this takes about a second. */
 const limits = { runsFromTrace: 60, freshRuns: 120, evaluations: 10_000, states: 100_000 } as const
@@ -13,8 +13,8 @@ const limits = { runsFromTrace: 60, freshRuns: 120, evaluations: 10_000, states:
  * can a known bug explain that finding. A harmless rule may elect another leader, so the same steps need not work.
  */
 export function failsWithOriginalRules(
-  subjects: Subjects,
-  { variation, violation }: Finding,
+  subjects: SubjectBuilder,
+  { variation, violation }: SearchFinding,
   bugId: string,
   shouldStop: () => boolean,
 ): boolean {
@@ -25,18 +25,18 @@ export function failsWithOriginalRules(
   if (retrace(original.model, original.properties, violation) !== undefined) return true
   if (storedTraceCovers(original.model, violation, bugId)) return true
 
-  const budgets = Object.fromEntries(spentIn(original.model, violation.steps))
-  const narrowed: Variation = { ...variation, budgets, originalRules: true }
+  const budgets = Object.fromEntries(countSpentBudgets(original.model, violation.steps))
+  const narrowed: ScenarioVariation = { ...variation, budgets, originalRules: true }
   const subject = subjects(narrowed) ?? original
   const properties = subject.properties.filter(({ name }) => name === violation.property)
-  const someRunFails = (runs: number, focus: Focus): boolean => {
+  const someRunFails = (runs: number, focus: RunFocus): boolean => {
     const options = { strategy: "events", seed: 1, from: 0, to: runs, focus, shouldStop } as const
-    return sample(subject.model, properties, options).violation !== undefined
+    return sampleRuns(subject.model, properties, options).violation !== undefined
   }
   const favoured = Object.keys(budgets)
   if (someRunFails(limits.runsFromTrace, { favoured, opening: violation.steps })) return true
   if (someRunFails(limits.freshRuns, { favoured })) return true
-  const cell: Cell = {
+  const cell: SweepCell = {
     of: "faults",
     number: 0,
     variation: narrowed,
@@ -52,7 +52,7 @@ function storedTraceCovers(model: Model<object>, { property, steps }: Violation,
   if (!hasStoredTrace(name)) return false
   const stored = readStoredTrace(name)
   const isFault = ({ action }: Step): boolean => model.actions.find((one) => one.name === action)?.kind === "fault"
-  const spent = spentIn(model, steps)
-  const needed = spentIn(model, stored.steps.filter(isFault))
+  const spent = countSpentBudgets(model, steps)
+  const needed = countSpentBudgets(model, stored.steps.filter(isFault))
   return stored.property === property && [...needed.keys()].every((budget) => spent.has(budget))
 }

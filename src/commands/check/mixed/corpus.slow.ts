@@ -4,24 +4,24 @@ import { systems } from "../../../../properties/systems.ts"
 import { readBugs } from "../../../formats/spec/bugs.ts"
 import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { findScenario } from "../../../formats/spec/find-scenario.ts"
-import { override, overridesOf, parseOverride } from "../../../formats/spec/overrides.ts"
+import { applyOverrides, parseOverride, parseOverrides } from "../../../formats/spec/overrides.ts"
 import { readScenario } from "../../../formats/spec/scenario.ts"
 import { search } from "../../../library/search.ts"
 import { packageRoot } from "../../../support/package-root.ts"
 import { partAt } from "../../../support/validate.ts"
-import { newCorpus } from "./corpus.ts"
-import type { Plan } from "./plan.ts"
-import { hasReturned } from "./replay-stored.ts"
-import { planOf } from "./search.ts"
+import { newTraceCorpus } from "./corpus.ts"
+import type { SearchPlan } from "./plan.ts"
+import { hasRegressed } from "./replay-stored.ts"
+import { createPlan } from "./search.ts"
 import { newSubjects } from "./subjects.ts"
 import { newWorker } from "./work.ts"
 
 const scenario = (name: string, ...set: string[]) =>
   readScenario(findScenario(name).path, systems, { overrides: set.map(parseOverride) })
 
-function replayed(plan: Plan, name: string, corpus = newCorpus(plan)) {
-  const judging = { subjects: newSubjects(plan), knownDefects: plan.knownDefects, shouldStop: () => false }
-  return newWorker({ ...plan, chosenRules: [] }, judging, () => [corpus.fitted(name) ?? { skipped: name }])({
+function replayed(plan: SearchPlan, name: string, corpus = newTraceCorpus(plan)) {
+  const blameContext = { subjects: newSubjects(plan), knownDefects: plan.knownDefects, shouldStop: () => false }
+  return newWorker({ ...plan, chosenRules: [] }, blameContext, () => [corpus.fitted(name) ?? { skipped: name }])({
     number: 0,
     corrected: [],
   }).tally
@@ -38,15 +38,15 @@ const bugs = readBugs(join(packageRoot, "spec/bugs"))
 const general = ["default", "kraft", "ensemble", "transactions", "consumer-groups", "exactly-once", "compaction"]
 
 describe.each(general)("%s", (name) => {
-  const plan = planOf(scenario(name), {})
+  const plan = createPlan(scenario(name), {})
   const { system } = plan
-  const corpus = newCorpus(plan)
+  const corpus = newTraceCorpus(plan)
 
   test("with the rules of the release, no bug has returned", () => {
     const subjects = newSubjects(plan)
     const returned = corpus.names().filter((one) => {
       const fitted = one.startsWith("bugs/") ? corpus.fitted(one) : undefined
-      return fitted && hasReturned(system, fitted.trace, subjects(fitted.variation)?.config)
+      return fitted && hasRegressed(system, fitted.trace, subjects(fitted.variation)?.config)
     })
     expect(returned).toEqual([])
   })
@@ -65,12 +65,12 @@ describe.each(general)("%s", (name) => {
       ...plan,
       knownDefects,
       unexcusedDefects,
-      config: override(system, plan.config, overridesOf(rules)),
+      config: applyOverrides(system, plan.config, parseOverrides(rules)),
     }
     // An alternative of `vary` would undo this choice, unless it comes from --set.
     const tally =
       "kafka.producer" in choice
-        ? replayed(planOf(scenario(name, `kafka.producer=${choice["kafka.producer"]}`), {}), `bugs/${id}`)
+        ? replayed(createPlan(scenario(name, `kafka.producer=${choice["kafka.producer"]}`), {}), `bugs/${id}`)
         : replayed(changed, `bugs/${id}`, corpus)
     expect(tally.broken !== null).toBe(!(id in notAllowed))
   })
@@ -86,29 +86,29 @@ describe("KAFKA-14617", () => {
   })
 
   test.each(["budgets.lostDisks=0", "kafka.brokers=3"])("is skipped with %s", (limit) => {
-    const tally = replayed(planOf(scenario("kraft", rule, limit), {}), trace)
+    const tally = replayed(createPlan(scenario("kraft", rule, limit), {}), trace)
     expect(tally).toMatchObject({ broken: null, traces: { [trace]: "skipped" } })
   })
 
   test("is skipped if its property is not checked", () => {
-    const plan = { ...planOf(scenario("kraft", rule), {}), propertyNames: ["one-leader-per-epoch"] }
+    const plan = { ...createPlan(scenario("kraft", rule), {}), propertyNames: ["one-leader-per-epoch"] }
     expect(replayed(plan, trace).traces).toEqual({ [trace]: "skipped" })
   })
 
   test("fits an alternative of `vary` without `tracesMaySet`", () => {
-    expect(replayed({ ...planOf(scenario("kraft", rule), {}), tracesMaySet: [] }, trace).broken?.trace).toBe(trace)
+    expect(replayed({ ...createPlan(scenario("kraft", rule), {}), tracesMaySet: [] }, trace).broken?.trace).toBe(trace)
   })
 
   test("can be left out of a blind search", () => {
-    const plan = planOf(scenario("kraft"), {})
-    const others = newCorpus({ ...plan, withoutTraces: [trace] }).names()
-    expect([...others, trace].sort()).toEqual(newCorpus(plan).names())
+    const plan = createPlan(scenario("kraft"), {})
+    const others = newTraceCorpus({ ...plan, withoutTraces: [trace] }).names()
+    expect([...others, trace].sort()).toEqual(newTraceCorpus(plan).names())
   })
 })
 
 test("a trace never delays messages that the scenario delivers at once", () => {
-  const plan = planOf(scenario("kraft", "prompt=[control]"), {})
-  expect(newCorpus(plan).fitted("bugs/KAFKA-14617")?.variation.settings?.prompt).toContain("control")
+  const plan = createPlan(scenario("kraft", "prompt=[control]"), {})
+  expect(newTraceCorpus(plan).fitted("bugs/KAFKA-14617")?.variation.settings?.prompt).toContain("control")
 })
 
 test("a search that is stopped names the traces that it has not tried", () => {

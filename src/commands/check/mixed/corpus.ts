@@ -1,51 +1,51 @@
 import { sameData } from "../../../engine/data.ts"
-import { varied } from "../../../formats/spec/variations.ts"
-import { readStoredTrace, type StoredTrace, storedTraceNames } from "../../../formats/trace/stored.ts"
+import { tryOverrides } from "../../../formats/spec/variations.ts"
+import { listStoredTraces, readStoredTrace, type StoredTrace } from "../../../formats/trace/stored.ts"
 import { cached } from "../../../support/collections.ts"
 import { partAt } from "../../../support/validate.ts"
 import { newNearestCluster } from "./nearest-cluster.ts"
-import type { Plan } from "./plan.ts"
-import { budgetsIn, clusterOf, type Variation } from "./subjects.ts"
+import type { SearchPlan } from "./plan.ts"
+import { budgetsIn, listClusterSettings, type ScenarioVariation } from "./subjects.ts"
 
 /** A stored trace, and the variation of the scenario that comes closest to its own configuration. */
 export interface FittedTrace {
   readonly trace: StoredTrace
-  readonly variation: Variation
+  readonly variation: ScenarioVariation
 }
 
 /** A trace to replay, or the name of one that does not fit. */
-export type Replay = FittedTrace | { readonly skipped: string }
+export type ReplayTask = FittedTrace | { readonly skipped: string }
 
 /** The stored traces of a plan. They are read when they are needed. */
-export interface Corpus {
+export interface TraceCorpus {
   names(): readonly string[]
   /** Undefined where the scenario has no cluster of that size. */
   fitted(name: string): FittedTrace | undefined
 }
 
 /** A trace brings its steps and its timing. The rules are always those of the scenario. */
-export function newCorpus(plan: Plan): Corpus {
+export function newTraceCorpus(plan: SearchPlan): TraceCorpus {
   const { system, goal, withoutTraces = "all" } = plan
   const isOff = withoutTraces === "all" || goal !== undefined || system.storedTraces === undefined
   const known = new Map<string, FittedTrace | undefined>()
   let names: readonly string[] | undefined
   let nearest: ReturnType<typeof newNearestCluster> | undefined
   return {
-    names: () => (names ??= isOff ? [] : storedTraceNames(system.name).filter((one) => !withoutTraces.includes(one))),
+    names: () => (names ??= isOff ? [] : listStoredTraces(system.name).filter((one) => !withoutTraces.includes(one))),
     fitted: (name) =>
       cached(known, name, () => {
         nearest ??= newNearestCluster(plan)
         const trace = readStoredTrace(name)
-        return fitted(plan, trace, nearest(trace.config))
+        return fitTrace(plan, trace, nearest(trace.config))
       }),
   }
 }
 
-function fitted(plan: Plan, trace: StoredTrace, drawn: readonly number[]): FittedTrace | undefined {
+function fitTrace(plan: SearchPlan, trace: StoredTrace, drawn: readonly number[]): FittedTrace | undefined {
   const { system, config } = plan
   const { sizes = [], narrowings = {} } = system.storedTraces ?? {}
-  const own = ownSettings(plan, trace)
-  const cluster = varied(system, config, clusterOf(plan, { drawn, settings: own, corrected: [] }))
+  const own = pickTraceSettings(plan, trace)
+  const cluster = tryOverrides(system, config, listClusterSettings(plan, { drawn, settings: own, corrected: [] }))
   const both = (key: string) => [cluster, trace.config].map((one) => partAt(one, key.split("."))) as [never, never]
   if (cluster === undefined || !sizes.every((key) => sameData(...both(key)))) return undefined
   const narrowed = Object.entries(narrowings).flatMap(([key, narrow]) => {
@@ -58,7 +58,7 @@ function fitted(plan: Plan, trace: StoredTrace, drawn: readonly number[]): Fitte
   const budgets = Object.entries(budgetsIn(trace.config)).map(
     ([name, times]) => [name, Math.min(times, allowed[name] ?? 0)] as const,
   )
-  const corrected = fixedFor(plan, trace)
+  const corrected = selectFixes(plan, trace)
   return {
     trace,
     variation: { drawn, settings, budgets: Object.fromEntries(budgets), corrected },
@@ -66,7 +66,10 @@ function fitted(plan: Plan, trace: StoredTrace, drawn: readonly number[]): Fitte
 }
 
 /** A trace's values of `tracesMaySet`. An undefined one undoes what an alternative has set. */
-function ownSettings({ config, tracesMaySet = [] }: Plan, trace: StoredTrace): Readonly<Record<string, unknown>> {
+function pickTraceSettings(
+  { config, tracesMaySet = [] }: SearchPlan,
+  trace: StoredTrace,
+): Readonly<Record<string, unknown>> {
   const keys = tracesMaySet.flatMap((key) => {
     const path = key.split(".")
     const star = path.indexOf("*")
@@ -84,7 +87,7 @@ function ownSettings({ config, tracesMaySet = [] }: Plan, trace: StoredTrace): R
  * The known bug that a trace shows, and those whose rules it does not have. Any other fix could derail its steps. The trace of a property
  * may show any known bug, so it gets all fixes.
  */
-function fixedFor({ knownDefects, config: own }: Plan, { name, config }: StoredTrace): readonly string[] {
+function selectFixes({ knownDefects, config: own }: SearchPlan, { name, config }: StoredTrace): readonly string[] {
   const isOfBug = /^(bugs|real)\//.test(name)
   return knownDefects
     .filter(

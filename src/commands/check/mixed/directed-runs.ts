@@ -1,11 +1,11 @@
 import type { Chance, Step } from "../../../engine/index.ts"
 import { invariant } from "../../../support/errors.ts"
 import type { DifferingRun } from "./compare-rules.ts"
-import type { Budgets } from "./few-faults.ts"
-import type { Allotment } from "./guidance.ts"
-import { drawMoreBudgets, type Runs, usualDepth } from "./parts.ts"
-import type { Plan } from "./plan.ts"
-import { type Subjects, spentIn, type Variation } from "./subjects.ts"
+import type { BudgetCounts } from "./few-faults.ts"
+import type { RunAllotment } from "./guidance.ts"
+import { drawMoreBudgets, type RunBatch, usualDepth } from "./parts.ts"
+import type { SearchPlan } from "./plan.ts"
+import { countSpentBudgets, type ScenarioVariation, type SubjectBuilder } from "./subjects.ts"
 
 /** The runs of a task share a model and a prefix. With fewer, building models would take most of the time. */
 const runsInTask = 6
@@ -29,12 +29,12 @@ const cutRange = { before: 8, after: 30 } as const
 
 /** Draws the tasks that continue a run from its difference. `corrected` are the known bugs that their job fixes. */
 export function* drawDirectedRuns(
-  plan: Plan,
-  subjects: Subjects,
-  { from, runs }: Allotment,
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  { from, runs }: RunAllotment,
   corrected: readonly string[],
   chance: Chance,
-): Iterable<Runs> {
+): Iterable<RunBatch> {
   const tasks = runs / runsInTask
   // Random rounding keeps the average number of runs.
   const count = chance.happens(tasks % 1) ? Math.ceil(tasks) : Math.floor(tasks)
@@ -43,9 +43,9 @@ export function* drawDirectedRuns(
     invariant(subject, "a run has settings that fit together")
     const prefix = drawPrefix(from, chance)
     const leading = from.steps.slice(0, Math.max(from.length, prefix.length))
-    const spent = Object.fromEntries(spentIn(subject.model, leading))
+    const spent = Object.fromEntries(countSpentBudgets(subject.model, leading))
     const budgets = drawBudgets(plan, from.variation, spent, chance)
-    const variation: Variation = {
+    const variation: ScenarioVariation = {
       ...from.variation,
       ...(budgets && { budgets }),
       corrected: chance.happens(shares.unfixed) ? [] : [...new Set([...from.variation.corrected, ...corrected])],
@@ -70,7 +70,12 @@ function drawPrefix({ steps, length }: DifferingRun, chance: Chance): readonly S
   return steps.slice(0, chance.pick([0, before, length, length, length, after]))
 }
 
-function drawBudgets(plan: Plan, { budgets }: Variation, spent: Budgets, chance: Chance): Budgets | undefined {
+function drawBudgets(
+  plan: SearchPlan,
+  { budgets }: ScenarioVariation,
+  spent: BudgetCounts,
+  chance: Chance,
+): BudgetCounts | undefined {
   if (plan.propertyNames === null && chance.happens(shares.narrowed)) return drawMoreBudgets(plan, spent, chance)
   return budgets && chance.happens(shares.widened) ? drawMoreBudgets(plan, budgets, chance) : budgets
 }

@@ -4,14 +4,14 @@ import { storeRoot, storeScenario } from "../../../../test/toy-store.ts"
 import { action, always } from "../../../engine/index.ts"
 import { extendSystem } from "../../../formats/spec/extension.ts"
 import { parseOverride } from "../../../formats/spec/overrides.ts"
-import { type Scenario, scenarioOf } from "../../../formats/spec/scenario.ts"
+import { buildScenario, type Scenario } from "../../../formats/spec/scenario.ts"
 import type { RuleFunctions } from "../../../formats/spec/system.ts"
 import { system } from "../../../formats/spec/system.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import type { DifferingRun } from "./compare-rules.ts"
 import { drawDirectedRuns } from "./directed-runs.ts"
-import { seededChance } from "./parts.ts"
-import { planOf, searchBy } from "./search.ts"
+import { newSeededChance } from "./parts.ts"
+import { createPlan, runSearchPlan } from "./search.ts"
 import { newSubjects } from "./subjects.ts"
 
 interface Lock {
@@ -60,11 +60,11 @@ const root = storeRoot()
 
 function lockScenario(set: readonly string[], rules: object = {}): Scenario {
   const document = parseText("{ model: lock, about: A lock }", "lock.yaml")
-  return scenarioOf(document, [extendSystem(lock, { rules })], set.map(parseOverride), root)
+  return buildScenario(document, [extendSystem(lock, { rules })], set.map(parseOverride), root)
 }
 
 // So few runs come without an exhaustive search, which would open the lock at once.
-const searchLock = (scenario: Scenario, seed = 1) => searchBy(planOf(scenario, { runs: 200, seed }), {}).report
+const searchLock = (scenario: Scenario, seed = 1) => runSearchPlan(createPlan(scenario, { runs: 200, seed }), {}).report
 
 describe("the runs in which a rule made a difference", () => {
   test("without a changed rule there are none, and no directed runs", () => {
@@ -98,8 +98,8 @@ describe("the runs in which a rule made a difference", () => {
     [["rules.pin=yields"], {}],
     [[], { yields: (digit: number) => digit === 7 }],
   ])("an exhaustive search alone shows an effect: %j", (set, rules) => {
-    const plan = { ...planOf(lockScenario(["budgets.tries=1", ...set], rules), {}), runs: 1 }
-    expect(searchBy(plan, {}).report.changedRules).toMatchObject([{ runs: 0, hasEffect: true }])
+    const plan = { ...createPlan(lockScenario(["budgets.tries=1", ...set], rules), {}), runs: 1 }
+    expect(runSearchPlan(plan, {}).report.changedRules).toMatchObject([{ runs: 0, hasEffect: true }])
   })
 })
 
@@ -113,21 +113,21 @@ describe("directed runs", () => {
   })
 
   test("are the same in shards, also beyond the opening jobs", () => {
-    const plan = planOf(lockScenario(["rules.pin=yields", "budgets.tries=1"]), { runs: 720 })
+    const plan = createPlan(lockScenario(["rules.pin=yields", "budgets.tries=1"]), { runs: 720 })
     const results = [1, 2, 3].map((index) => {
-      const { tally, states } = searchBy(plan, {}, { shard: { index, count: 3 } })
+      const { tally, states } = runSearchPlan(plan, {}, { shard: { index, count: 3 } })
       return { number: index - 1, tally, states: [states] }
     })
-    const { report } = searchBy(plan, {})
+    const { report } = runSearchPlan(plan, {})
     expect(report.directedRuns).toBeGreaterThan(0)
-    expect(searchBy(plan, {}, { results }).report).toEqual(report)
+    expect(runSearchPlan(plan, {}, { results }).report).toEqual(report)
   })
 
   test("sometimes keep a known bug that their job has fixed", () => {
-    const plan = planOf(storeScenario(root, {}, "rules.acknowledgement=atOnce"), {})
+    const plan = createPlan(storeScenario(root, {}, "rules.acknowledgement=atOnce"), {})
     const corrected = ["forgotten-epoch"]
     const from: DifferingRun = { signature: "start", length: 0, steps: [], variation: { drawn: [], corrected } }
-    const tasks = [...drawDirectedRuns(plan, newSubjects(plan), { from, runs: 240 }, corrected, seededChance(1))]
+    const tasks = [...drawDirectedRuns(plan, newSubjects(plan), { from, runs: 240 }, corrected, newSeededChance(1))]
     expect(new Set(tasks.map(({ variation }) => variation.corrected.join()))).toEqual(new Set(["", ...corrected]))
   })
 })

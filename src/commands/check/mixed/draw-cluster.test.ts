@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
-import { alternativesAt } from "./draw-cluster.ts"
+import { pickAlternatives } from "./draw-cluster.ts"
 
 test.each([1, 2, 3, -7])(
   "with seed %i, sixty clusters have each of seventeen sizes, and the first one most often",
   (seed) => {
     const variations = [Array.from({ length: 17 }, () => [])]
-    const drawn = Array.from({ length: 60 }, (_, number) => alternativesAt({ variations, seed }, number)[0])
+    const drawn = Array.from({ length: 60 }, (_, number) => pickAlternatives({ variations, seed }, number)[0])
     expect(new Set(drawn).size).toBe(17)
     expect(drawn.filter((size) => size === 0).length).toBeGreaterThan(7)
   },

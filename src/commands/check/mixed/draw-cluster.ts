@@ -1,6 +1,6 @@
-import { bitsOf } from "../../../engine/index.ts"
-import type { Plan } from "./plan.ts"
-import { type Subject, type Subjects, spendable } from "./subjects.ts"
+import { mixHash } from "../../../engine/index.ts"
+import type { SearchPlan } from "./plan.ts"
+import { findSpendableBudgets, type SearchSubject, type SubjectBuilder } from "./subjects.ts"
 
 /** The multiples of these numbers fill the range from 0 to 1 evenly, and independently of each other. */
 const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31].map(Math.sqrt)]
@@ -9,12 +9,12 @@ const strides = [(Math.sqrt(5) - 1) / 2, ...[2, 3, 7, 11, 13, 17, 19, 23, 29, 31
  * The alternatives of the cluster with this number. Alternative n has the weight 1/√n. Independent draws would leave some of them
  * out of a short search, so the clusters are spread evenly, from a start that the seed decides.
  */
-export const alternativesAt = (
-  { variations, seed }: Pick<Plan, "variations" | "seed">,
+export const pickAlternatives = (
+  { variations, seed }: Pick<SearchPlan, "variations" | "seed">,
   number: number,
 ): readonly number[] =>
   variations.map((alternatives, list) => {
-    const start = (bitsOf(bitsOf(seed, 2), list) >>> 0) / 2 ** 32
+    const start = (mixHash(mixHash(seed, 2), list) >>> 0) / 2 ** 32
     const weights = alternatives.map((_, index) => 1 / Math.sqrt(index + 1))
     let left = ((start + number * (strides[list] ?? start)) % 1) * weights.reduce((sum, weight) => sum + weight, 0)
     for (const [index, weight] of weights.entries()) {
@@ -28,13 +28,16 @@ export const alternativesAt = (
  * Returns the budgets that a cluster can spend and the most frequent cluster cannot. They are what it is drawn for: a cluster with
  * five controllers should see elections, and leave reassignments to the others.
  */
-export function newSpecialBudgets({ variations }: Plan, subjects: Subjects): (subject: Subject) => readonly string[] {
+export function newSpecialBudgets(
+  { variations }: SearchPlan,
+  subjects: SubjectBuilder,
+): (subject: SearchSubject) => readonly string[] {
   let usual: Readonly<Record<string, number>> | undefined
   return (subject) => {
     if (usual === undefined) {
       const first = subjects({ drawn: variations.map(() => 0), corrected: [] }, true)
-      usual = first ? spendable(first) : {}
+      usual = first ? findSpendableBudgets(first) : {}
     }
-    return Object.keys(spendable(subject)).filter((name) => usual?.[name] === undefined)
+    return Object.keys(findSpendableBudgets(subject)).filter((name) => usual?.[name] === undefined)
   }
 }

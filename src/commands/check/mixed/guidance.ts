@@ -1,8 +1,8 @@
-import { bitsOf } from "../../../engine/index.ts"
-import type { Difference } from "../../../engine/random/differences.ts"
+import { mixHash } from "../../../engine/index.ts"
+import type { ModelDifference } from "../../../engine/random/differences.ts"
 import type { DifferingRun } from "./compare-rules.ts"
-import { seededChance } from "./parts.ts"
-import type { Plan } from "./plan.ts"
+import { newSeededChance } from "./parts.ts"
+import type { SearchPlan } from "./plan.ts"
 
 /** Directed runs for each usual run, on average: from a job's own differences, and from those of the opening. */
 interface Effort {
@@ -11,16 +11,16 @@ interface Effort {
 }
 
 /** What a job learns from the opening jobs about the changed rules. */
-export interface Guidance {
+export interface JobGuidance {
   /** The differences of each of those jobs. */
-  readonly opening: readonly (readonly Difference[])[]
+  readonly opening: readonly (readonly ModelDifference[])[]
   /** One of their runs, to continue. */
   readonly inherited: DifferingRun | undefined
   readonly effort: Effort
 }
 
 /** A run to continue, and how many directed runs it gets on average. */
-export interface Allotment {
+export interface RunAllotment {
   readonly from: DifferingRun
   readonly runs: number
 }
@@ -36,13 +36,13 @@ const halvingLength = 25
 
 /** `kept` has the differing runs of the jobs that this one may depend on. */
 export function drawGuidance(
-  { seed, isEndless }: Plan,
+  { seed, isEndless }: SearchPlan,
   number: number,
   kept: readonly (readonly DifferingRun[])[],
-): Guidance {
+): JobGuidance {
   const weigh = newWeigher(kept)
   const candidates = kept.flat().map((run, hash) => ({ run, hash }))
-  const [drawn] = seededChance(bitsOf(bitsOf(seed, 3), number)).shuffled(candidates, ({ run }) => weigh(run))
+  const [drawn] = newSeededChance(mixHash(mixHash(seed, 3), number)).shuffled(candidates, ({ run }) => weigh(run))
   return {
     opening: kept.map((runs) => runs.map(({ signature, length }) => ({ signature, length }))),
     inherited: drawn?.run,
@@ -52,10 +52,10 @@ export function drawGuidance(
 
 /** Gives runs to a job's best difference, by how it compares with those of the opening. `runs` counts the job's usual runs. */
 export function allotRuns(
-  { opening, inherited, effort }: Guidance,
+  { opening, inherited, effort }: JobGuidance,
   kept: readonly DifferingRun[],
   runs: number,
-): readonly Allotment[] {
+): readonly RunAllotment[] {
   const ofOpening = inherited === undefined ? [] : [{ from: inherited, runs: runs * effort.inherited }]
   const jobs = [...opening, kept]
   const weigh = newWeigher(jobs)
@@ -66,7 +66,7 @@ export function allotRuns(
 }
 
 /** A difference weighs more if few jobs have seen its signature, and if it comes early in its run. */
-function newWeigher(jobs: readonly (readonly Difference[])[]): (difference: Difference) => number {
+function newWeigher(jobs: readonly (readonly ModelDifference[])[]): (difference: ModelDifference) => number {
   const counts = new Map<string, number>()
   for (const { signature } of jobs.flat()) counts.set(signature, (counts.get(signature) ?? 0) + 1)
   return ({ signature, length }) => 1 / (counts.get(signature) ?? 1) / (1 + (length / halvingLength) ** 2)

@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from "node:util"
-import { exhaustive, type Model, sample } from "../../../engine/index.ts"
+import { exhaustive, type Model, sampleRuns } from "../../../engine/index.ts"
 import type { ChangedRule } from "../../../formats/spec/chosen.ts"
-import { jobCount, newJobs } from "./jobs.ts"
-import type { Plan } from "./plan.ts"
-import { newSubjects, type Variation } from "./subjects.ts"
+import { countJobs, newJobs } from "./jobs.ts"
+import type { SearchPlan } from "./plan.ts"
+import { newSubjects, type ScenarioVariation } from "./subjects.ts"
 
 /**
  * The changed rules on which no step depends in the runs of a plan. Each run is made twice, the second time with the usual value of
  * a rule. With `searchesAll`, two exhaustive searches must agree too. A rule that matters mostly shows it in the first runs.
  * The contents of states are not compared, since a rule may add a field to a message that then decides nothing.
  */
-export function idleRules(
-  plan: Plan,
+export function findIdleChoices(
+  plan: SearchPlan,
   rules: readonly ChangedRule[],
   searchesAll: boolean,
   shouldStop: () => boolean,
@@ -20,7 +20,7 @@ export function idleRules(
   const tasksOf = newJobs({ ...plan, withoutTraces: "all" }, subjects)
   let idle = rules
 
-  function compare(variation: Variation, observe: (model: Model<object>) => unknown): void {
+  function compare(variation: ScenarioVariation, observe: (model: Model<object>) => unknown): void {
     const seenWith = (undone: readonly ChangedRule[]): unknown => {
       const model = subjects({
         ...variation,
@@ -32,10 +32,10 @@ export function idleRules(
     idle = idle.filter((rule) => isDeepStrictEqual(seenWith([rule]), seen))
   }
 
-  for (let number = 0; number < jobCount(plan) && idle.length > 0 && !shouldStop(); number += 1)
+  for (let number = 0; number < countJobs(plan) && idle.length > 0 && !shouldStop(); number += 1)
     for (const { variation, runs, ...how } of tasksOf(number, []).filter((task) => "runs" in task))
       compare(variation, (model) => {
-        const { taken, states } = sample(model, [], { ...how, from: 0, to: runs, shouldStop }).tally
+        const { taken, states } = sampleRuns(model, [], { ...how, from: 0, to: runs, shouldStop }).tally
         return [taken, states?.length]
       })
   if (searchesAll && idle.length > 0)

@@ -1,9 +1,9 @@
 import type { Shard } from "../../../engine/index.ts"
 import { listChangedRules } from "./changed-rules.ts"
 import type { DifferingRun } from "./compare-rules.ts"
-import { drawGuidance, type Guidance } from "./guidance.ts"
-import { jobCount } from "./jobs.ts"
-import type { Plan } from "./plan.ts"
+import { drawGuidance, type JobGuidance } from "./guidance.ts"
+import { countJobs } from "./jobs.ts"
+import type { SearchPlan } from "./plan.ts"
 
 /** The jobs that a search or one of its shards does, and the known bugs that each fixes from its start. */
 export interface JobList {
@@ -14,9 +14,9 @@ export interface JobList {
   /** A job needs the results of so many jobs, from the first on. */
   needs(number: number): number
   /** `metIn` has the number of the job that first hit a bug. */
-  correctedIn(number: number, metIn: ReadonlyMap<string, number>): readonly string[]
+  fixedIn(number: number, firstHitIn: ReadonlyMap<string, number>): readonly string[]
   /** `kept` has the differing runs of each job, from the first on. Undefined where the search is not directed. */
-  guidanceIn(number: number, kept: readonly (readonly DifferingRun[])[]): Guidance | undefined
+  guidanceIn(number: number, kept: readonly (readonly DifferingRun[])[]): JobGuidance | undefined
 }
 
 /** The first jobs learn which known bugs are frequent, and where changed rules matter. Every shard does them, to learn the same. */
@@ -27,8 +27,8 @@ export const openingJobs = 40
  * have met, up to the end of the opening. Later, half of the jobs correct them all. Thus no job depends on its neighbours, and threads
  * and shards change no result.
  */
-export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, count: 1 }): JobList {
-  const jobs = jobCount(plan)
+export function createJobList(plan: SearchPlan, { index, count }: Shard = { index: 1, count: 1 }): JobList {
+  const jobs = countJobs(plan)
   const ids = plan.knownDefects.map(({ id }) => id)
   // A search without an end cannot be cut into ranges, so its shards take turns.
   const stride = plan.isEndless ? count : 1
@@ -44,7 +44,9 @@ export function jobListOf(plan: Plan, { index, count }: Shard = { index: 1, coun
     isOwn: (number) => number >= from && (number - from) % stride === 0,
     needs,
     guidanceIn: (number, kept) => (isDirected ? drawGuidance(plan, number, kept.slice(0, needs(number))) : undefined),
-    correctedIn: (number, metIn) =>
-      number >= 2 * openingJobs && number % 4 < 2 ? ids : ids.filter((id) => (metIn.get(id) ?? number) < needs(number)),
+    fixedIn: (number, firstHitIn) =>
+      number >= 2 * openingJobs && number % 4 < 2
+        ? ids
+        : ids.filter((id) => (firstHitIn.get(id) ?? number) < needs(number)),
   }
 }

@@ -1,17 +1,17 @@
-import { bitsOf } from "../../../engine/index.ts"
+import { mixHash } from "../../../engine/index.ts"
 import { replacedRules } from "../../../formats/spec/extension.ts"
-import { newCorpus, type Replay } from "./corpus.ts"
+import { newTraceCorpus, type ReplayTask } from "./corpus.ts"
 import { newSpecialBudgets } from "./draw-cluster.ts"
-import { newParts, type Runs, usualDepth } from "./parts.ts"
-import type { Plan } from "./plan.ts"
-import type { Subject, Subjects } from "./subjects.ts"
-import type { Cell } from "./sweep.ts"
+import { newParts, type RunBatch, usualDepth } from "./parts.ts"
+import type { SearchPlan } from "./plan.ts"
+import type { SearchSubject, SubjectBuilder } from "./subjects.ts"
+import type { SweepCell } from "./sweep.ts"
 
 /** A piece of a job. */
-export type Task = Runs | Cell | Replay
+export type JobTask = RunBatch | SweepCell | ReplayTask
 
 /** Returns the tasks of a job by its number. They depend on the plan alone. */
-export type Jobs = (number: number, corrected: readonly string[]) => readonly Task[]
+export type JobTasks = (number: number, corrected: readonly string[]) => readonly JobTask[]
 
 /** A model takes as long to build as two runs. More runs in each would leave fewer variations. */
 export const runsInJob = 12
@@ -34,22 +34,23 @@ const fromTraceEvery = 3
 /** The stored traces are divided among so many jobs, from the first on. */
 const replayingJobs = 16
 
-const varietyOf = ({ variations }: Plan): "withVary" | "without" => (variations.length > 0 ? "withVary" : "without")
+const varietyOf = ({ variations }: SearchPlan): "withVary" | "without" =>
+  variations.length > 0 ? "withVary" : "without"
 
 /** The first cells have the most frequent faults, and find bugs such as `missed-epoch` and `torn-transaction` sooner than runs do. */
 const earlyCells = 13
 
 /** The number of cells among so many jobs, from the first on. `gap` is 1 if only the jobs with runs are counted. */
-function cellsIn(plan: Plan, jobs: number, gap = 0): number {
+function countCells(plan: SearchPlan, jobs: number, gap = 0): number {
   const early = Math.min(jobs, earlyCells * (firstSearches - gap))
   return Math.floor(early / (firstSearches - gap)) + Math.floor((jobs - early) / (cellEvery[varietyOf(plan)] - gap))
 }
 
 /** The number of jobs of a search. */
-export function jobCount(plan: Plan): number {
+export function countJobs(plan: SearchPlan): number {
   const { runs, isEndless } = plan
   const ofRuns = Math.ceil(runs / runsInJob)
-  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + cellsIn(plan, ofRuns, 1)
+  return isEndless ? Number.POSITIVE_INFINITY : ofRuns + countCells(plan, ofRuns, 1)
 }
 
 /** The cluster sizes that share the runs of one job of the size survey. */
@@ -59,7 +60,12 @@ const sizesInJob = 4
  * A user's rule may apply to one cluster size only, which the weighted draws could miss. So the first jobs try each alternative of the
  * first list of `vary`. Empty for all other jobs.
  */
-function surveySizes(plan: Plan, subjects: Subjects, number: number, corrected: readonly string[]): readonly Runs[] {
+function surveySizes(
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  number: number,
+  corrected: readonly string[],
+): readonly RunBatch[] {
   if (replacedRules(plan.system).length === 0) return []
   const [sizes = []] = plan.variations
   const variations = [...sizes.keys()]
@@ -72,20 +78,20 @@ function surveySizes(plan: Plan, subjects: Subjects, number: number, corrected: 
     strategy: "events",
     runs: runsInJob / variations.length,
     depth: plan.depth ?? usualDepth,
-    seed: bitsOf(bitsOf(plan.seed, 5), number * sizesInJob + index),
-    focus: { favoured: specialBudgets(subjects(variation, true) as Subject) },
+    seed: mixHash(mixHash(plan.seed, 5), number * sizesInJob + index),
+    focus: { favoured: specialBudgets(subjects(variation, true) as SearchSubject) },
   }))
 }
 
-export function newJobs(plan: Plan, subjects: Subjects): Jobs {
-  const corpus = newCorpus(plan)
+export function newJobs(plan: SearchPlan, subjects: SubjectBuilder): JobTasks {
+  const corpus = newTraceCorpus(plan)
   const parts = newParts(plan, subjects, corpus)
   const variety = varietyOf(plan)
-  const jobs = jobCount(plan)
+  const jobs = countJobs(plan)
   // A user who asks for a few runs gets no exhaustive search.
   const ownSearchAt = plan.insistsOnGoals ? Math.min(firstSearches - 2, jobs - 1) : firstSearches - 2
 
-  const replaysIn = (number: number): readonly Replay[] =>
+  const replaysIn = (number: number): readonly ReplayTask[] =>
     corpus
       .names()
       .filter((_, index) => index % Math.min(replayingJobs, jobs) === number)
@@ -94,8 +100,8 @@ export function newJobs(plan: Plan, subjects: Subjects): Jobs {
   return (number, corrected) => {
     // Jobs beyond the end look for the goals that the others have missed. Some need the scenario's large cluster, and some a race.
     if (number >= jobs) return parts[number % 2 === 0 ? "own" : "races"](number, runsInJob, corrected)
-    const cellsBefore = cellsIn(plan, number)
-    if (cellsIn(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
+    const cellsBefore = countCells(plan, number)
+    if (countCells(plan, number + 1) > cellsBefore) return parts.sweep(cellsBefore, 0, corrected)
     const runs = plan.isEndless ? runsInJob : Math.min(runsInJob, plan.runs - (number - cellsBefore) * runsInJob)
     const survey = runs === runsInJob ? surveySizes(plan, subjects, number, corrected) : []
     const strategy = number % 2 === 0 ? "events" : "races"

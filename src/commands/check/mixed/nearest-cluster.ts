@@ -1,7 +1,7 @@
 import { isObject, sameData } from "../../../engine/data.ts"
-import { varied } from "../../../formats/spec/variations.ts"
-import { dotted } from "../../../support/problem.ts"
-import type { Plan } from "./plan.ts"
+import { tryOverrides } from "../../../formats/spec/variations.ts"
+import { formatPath } from "../../../support/problem.ts"
+import type { SearchPlan } from "./plan.ts"
 
 /** The scalars and the lists of names in a configuration, by dotted path. */
 type Leaves = ReadonlyMap<string, unknown>
@@ -9,25 +9,25 @@ type Leaves = ReadonlyMap<string, unknown>
 const isNames = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((one) => typeof one === "string")
 
-const leavesIn = (value: unknown, path: string): (readonly [string, unknown])[] =>
+const listLeaves = (value: unknown, path: string): (readonly [string, unknown])[] =>
   isObject(value) && !isNames(value)
-    ? Object.entries(value).flatMap(([key, part]) => leavesIn(part, path === "" ? key : `${path}.${key}`))
+    ? Object.entries(value).flatMap(([key, part]) => listLeaves(part, path === "" ? key : `${path}.${key}`))
     : [[path, value]]
 
-const leavesOf = (config: unknown): Leaves => new Map(leavesIn(config, ""))
+const flattenConfig = (config: unknown): Leaves => new Map(listLeaves(config, ""))
 
 /** How much a difference counts. Steps seldom survive another size, and mostly ignore what the trace does not have. */
 const costs = { size: 1_000, number: 15, setting: 10, extra: 1 } as const
 
 /** Returns a function that picks from each list of `vary` the alternative that brings the scenario closest to a configuration. */
-export function newNearestCluster(plan: Plan): (wanted: unknown) => readonly number[] {
+export function newNearestCluster(plan: SearchPlan): (wanted: unknown) => readonly number[] {
   const { system, config, variations } = plan
   const { sizes = [], narrowings = {} } = system.storedTraces ?? {}
-  const own = leavesOf(config)
+  const own = flattenConfig(config)
   const lists = variations.map((alternatives) =>
     alternatives.map((settings): Leaves => {
-      const leaves = leavesOf(varied(system, config, settings))
-      const set = settings.map(({ path }) => `${dotted(path)}.`)
+      const leaves = flattenConfig(tryOverrides(system, config, settings))
+      const set = settings.map(({ path }) => `${formatPath(path)}.`)
       const keys = [...own.keys(), ...leaves.keys()].filter((key) => set.some((path) => `${key}.`.startsWith(path)))
       return new Map(keys.map((key) => [key, leaves.get(key)]))
     }),
@@ -51,7 +51,7 @@ export function newNearestCluster(plan: Plan): (wanted: unknown) => readonly num
   }
 
   return (other) => {
-    const wanted = leavesOf(other)
+    const wanted = flattenConfig(other)
     const drawn = lists.map(() => 0)
     // Two lists may set the same key, so each list chooses again when the others have chosen.
     for (const [list, alternatives] of [...lists.entries(), ...lists.entries()]) {

@@ -1,33 +1,37 @@
 import * as fc from "fast-check"
 import { xorshift128plus } from "pure-rand/generator/xorshift128plus"
-import { bitsOf, type Chance, chanceOf, type Focus, type Strategy } from "../../../engine/index.ts"
-import type { Corpus } from "./corpus.ts"
-import { alternativesAt, newSpecialBudgets } from "./draw-cluster.ts"
-import { type Budgets, fewerFaults } from "./few-faults.ts"
-import type { Plan } from "./plan.ts"
-import { budgetsIn, type Subjects, type Variation } from "./subjects.ts"
-import { type Cell, newSweep, type Sweep } from "./sweep.ts"
+import { type Chance, mixHash, newChance, type RunFocus, type Strategy } from "../../../engine/index.ts"
+import type { TraceCorpus } from "./corpus.ts"
+import { newSpecialBudgets, pickAlternatives } from "./draw-cluster.ts"
+import { type BudgetCounts, drawFewerFaults } from "./few-faults.ts"
+import type { SearchPlan } from "./plan.ts"
+import { budgetsIn, type ScenarioVariation, type SubjectBuilder } from "./subjects.ts"
+import { newSweep, type Sweep, type SweepCell } from "./sweep.ts"
 
 /** A few random runs in one variation. */
-export interface Runs {
-  readonly variation: Variation
+export interface RunBatch {
+  readonly variation: ScenarioVariation
   readonly strategy: Strategy
   readonly runs: number
   readonly depth: number
   readonly seed: number
-  readonly focus?: Focus
+  readonly focus?: RunFocus
 }
 
 /** The ways of searching that share the time of a check. */
 export const partNames = ["events", "races", "fromTraces", "own", "sweep", "quorumSweep"] as const
 
-export type PartName = (typeof partNames)[number]
+export type SearchPartName = (typeof partNames)[number]
 
 /** Returns a piece of work of one part, by its number. It is empty where the scenario does not allow that piece. */
-export type Part = (number: number, runs: number, corrected: readonly string[]) => readonly (Runs | Cell)[]
+export type SearchPart = (
+  number: number,
+  runs: number,
+  corrected: readonly string[],
+) => readonly (RunBatch | SweepCell)[]
 
-type Drawn = Pick<Runs, "variation" | "strategy" | "focus">
-type Draw = (number: number, chance: Chance, corrected: readonly string[]) => Drawn | undefined
+type RunParameters = Pick<RunBatch, "variation" | "strategy" | "focus">
+type Draw = (number: number, chance: Chance, corrected: readonly string[]) => RunParameters | undefined
 
 /** Draws after which a job takes the scenario's own cluster, because no alternatives fitted together. */
 const drawsMax = 20
@@ -49,24 +53,28 @@ const probabilities = {
   addBudget: 1 / 16,
 } as const
 
-export const seededChance = (seed: number): Chance => chanceOf(new fc.Random(xorshift128plus(seed)))
+export const newSeededChance = (seed: number): Chance => newChance(new fc.Random(xorshift128plus(seed)))
 
 /** Raises most of the given budgets to the scenario's, and adds a few others. */
-export function drawMoreBudgets({ config }: Plan, budgets: Budgets, chance: Chance): Budgets {
+export function drawMoreBudgets({ config }: SearchPlan, budgets: BudgetCounts, chance: Chance): BudgetCounts {
   const more = Object.entries(budgetsIn(config)).filter(([name, times]) =>
     chance.happens(name in budgets ? probabilities.raiseBudget : times * probabilities.addBudget),
   )
   return { ...budgets, ...Object.fromEntries(more) }
 }
 
-export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readonly<Record<PartName, Part>> {
+export function newParts(
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  corpus: TraceCorpus,
+): Readonly<Record<SearchPartName, SearchPart>> {
   const specialBudgets = newSpecialBudgets(plan, subjects)
 
   const inSomeCluster =
     (strategy: Strategy): Draw =>
     (number, chance, corrected) => {
       for (let draw = 0; draw < drawsMax; draw += 1) {
-        const variation = { drawn: alternativesAt(plan, draw === 0 ? number : chance.below(1_000_000)), corrected }
+        const variation = { drawn: pickAlternatives(plan, draw === 0 ? number : chance.below(1_000_000)), corrected }
         const subject = subjects(variation, true)
         if (subject === undefined) continue
         const part = strategy === "races" ? plan.system.quorum?.(subject.config)?.actions : undefined
@@ -74,7 +82,9 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
           return { variation, strategy, focus: { part } }
         const mayNarrow = plan.propertyNames === null && plan.goal === undefined && strategy === "events"
         const budgets =
-          mayNarrow && chance.happens(probabilities.fewFaults) ? fewerFaults(plan.system, subject, chance) : undefined
+          mayNarrow && chance.happens(probabilities.fewFaults)
+            ? drawFewerFaults(plan.system, subject, chance)
+            : undefined
         return {
           variation: { ...variation, ...(budgets && { budgets }) },
           strategy,
@@ -101,15 +111,15 @@ export function newParts(plan: Plan, subjects: Subjects, corpus: Corpus): Readon
   }
 
   const runsOf =
-    (draw: Draw, depth = usualDepth): Part =>
+    (draw: Draw, depth = usualDepth): SearchPart =>
     (number, runs, corrected) => {
-      const seed = bitsOf(bitsOf(plan.seed, 1), number)
-      const chance = seededChance(~seed)
+      const seed = mixHash(mixHash(plan.seed, 1), number)
+      const chance = newSeededChance(~seed)
       const drawn = draw(number, chance, corrected)
       return drawn === undefined ? [] : [{ ...drawn, runs, depth: plan.depth ?? depth, seed }]
     }
 
-  function cellsOf(of: "faults" | "quorum"): Part {
+  function cellsOf(of: "faults" | "quorum"): SearchPart {
     let sweep: Sweep | undefined
     return (number, _, corrected) => {
       sweep ??= newSweep(plan, subjects, of)

@@ -1,12 +1,12 @@
 import { isNotice, type Property, propertiesNamed } from "../../../engine/index.ts"
 import type { ChangedRule } from "../../../formats/spec/chosen.ts"
-import { asProperty } from "../../../formats/spec/goal.ts"
-import { guaranteedDespite } from "../../../formats/spec/known-defects.ts"
+import { goalToProperty } from "../../../formats/spec/goal.ts"
+import { listGuaranteedProperties } from "../../../formats/spec/known-defects.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { propertiesByName, type System } from "../../../formats/spec/system.ts"
 
 /** Everything that decides what a search does. It is plain data, so that other threads can do a part of it. */
-export interface PlanData
+export interface SearchPlanData
   extends Pick<
     Scenario,
     "config" | "propertyNames" | "variations" | "knownDefects" | "unexcusedDefects" | "allowedLosses" | "tracesMaySet"
@@ -28,18 +28,18 @@ export interface PlanData
   readonly insistsOnGoals: boolean
 }
 
-export interface Plan extends PlanData {
+export interface SearchPlan extends SearchPlanData {
   readonly system: System
 }
 
 /** The properties that are checked in a variation. */
-export function propertiesOf(plan: Plan, config: unknown): readonly Property<object>[] {
+export function selectPlanProperties(plan: SearchPlan, config: unknown): readonly Property<object>[] {
   const { system, propertyNames, knownDefects, unexcusedDefects = [], goal } = plan
   if (goal !== undefined)
     return propertiesByName(system, config).flatMap((one) =>
-      one.kind === "sometimes" && one.name === goal ? [asProperty(one)] : [],
+      one.kind === "sometimes" && one.name === goal ? [goalToProperty(one)] : [],
     )
-  if (propertyNames === null) return guaranteedDespite([...knownDefects, ...unexcusedDefects], system, config)
+  if (propertyNames === null) return listGuaranteedProperties([...knownDefects, ...unexcusedDefects], system, config)
   const notices = system
     .properties(config)
     .filter(isNotice)

@@ -6,21 +6,27 @@ import {
   type RandomReport,
   type Violation,
 } from "../../../engine/index.ts"
-import { randomReport } from "../../../engine/random/random-report.ts"
-import type { KnownDefect } from "../../../formats/spec/known-defects.ts"
+import { buildRandomReport } from "../../../engine/random/random-report.ts"
+import type { KnownBug } from "../../../formats/spec/known-defects.ts"
 import { invariant } from "../../../support/errors.ts"
 import { partAt } from "../../../support/validate.ts"
 import type { ChangedRuleReport } from "./changed-rules.ts"
-import { type Collected, statesSeenMax } from "./collect.ts"
-import { newCorpus } from "./corpus.ts"
-import type { Plan } from "./plan.ts"
-import { withFewCorrections, withOwnBudgets } from "./shrink-cluster.ts"
-import { clusterOf, correctionsIn, type Finding, type Subject, type Subjects } from "./subjects.ts"
+import { type ResultCollector, statesSeenMax } from "./collect.ts"
+import { newTraceCorpus } from "./corpus.ts"
+import type { SearchPlan } from "./plan.ts"
+import { dropNeedlessFixes, withOwnBudgets } from "./shrink-cluster.ts"
+import {
+  listClusterSettings,
+  listFixSettings,
+  type SearchFinding,
+  type SearchSubject,
+  type SubjectBuilder,
+} from "./subjects.ts"
 import type { SweepReport } from "./sweep.ts"
 import type { SearchedCell, SearchTally } from "./tally.ts"
 
 /** A violation, with the configuration and the model needed to replay it. */
-export interface Counterexample extends Pick<Subject, "config" | "model" | "properties"> {
+export interface Counterexample extends Pick<SearchSubject, "config" | "model" | "properties"> {
   readonly violation: Violation
   /** How `config` differs from that of the scenario, in `--set` syntax. Budgets that the steps do not spend may be 0 too. */
   readonly settings: readonly string[]
@@ -33,7 +39,7 @@ export interface MetDefect extends Counterexample {
 }
 
 /** Input that a check without a violation has not used. */
-export interface Unused {
+export interface UnusedCheckInput {
   /** Changed rules on which no step depended, in `--set` syntax. `comparedRuns` is the number of runs compared to detect them. */
   readonly rules: readonly string[]
   readonly comparedRuns: number
@@ -42,7 +48,7 @@ export interface Unused {
 }
 
 /** The use of the stored counterexamples. They are named as `replay` takes them: `bugs/KIP-101`. */
-export interface StoredTraces {
+export interface StoredTraceReport {
   readonly replayed: number
   /** Those that need a cluster, a fault or a property which the scenario does not have. */
   readonly skipped: readonly string[]
@@ -52,8 +58,8 @@ export interface StoredTraces {
   readonly violated: string | null
 }
 
-export function storedTracesIn(plan: Plan, { traces = {}, broken }: SearchTally): StoredTraces | null {
-  const names = newCorpus(plan).names()
+export function reportStoredTraces(plan: SearchPlan, { traces = {}, broken }: SearchTally): StoredTraceReport | null {
+  const names = newTraceCorpus(plan).names()
   const untried = names.filter((name) => traces[name] === undefined)
   const skipped = names.filter((name) => traces[name] === "skipped")
   return names.length === 0
@@ -72,23 +78,27 @@ export interface SearchReport extends RandomReport {
   /** The exhaustive search of the scenario as it is written. It covered every run of up to `steps` steps. */
   readonly shortSearch?: Pick<SearchedCell, "states" | "steps" | "isComplete"> | null
   /** Null where the search was too short for them, or the system has none. */
-  readonly storedTraces?: StoredTraces | null
+  readonly storedTraces?: StoredTraceReport | null
   readonly knownDefects: readonly MetDefect[]
   /** The rules that differ from the release's, and how often each made a difference. */
   readonly changedRules: readonly ChangedRuleReport[]
   /** The runs that continued from such a difference, in addition to `runs`. */
   readonly directedRuns: number
   /** Absent after a violation, and if the search was stopped. */
-  readonly unused?: Unused
+  readonly unused?: UnusedCheckInput
   /** `violation`, with the cluster in which it happens. */
   readonly counterexample?: Counterexample
 }
 
-export function counterexampleOf(plan: Plan, subjects: Subjects, { variation, violation }: Finding): Counterexample {
+export function buildCounterexample(
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  { variation, violation }: SearchFinding,
+): Counterexample {
   const subject = subjects(variation)
   invariant(subject, "a finding has settings that fit together")
   const { config, model, properties } = subject
-  const settings = [...clusterOf(plan, variation), ...correctionsIn(plan, variation)]
+  const settings = [...listClusterSettings(plan, variation), ...listFixSettings(plan, variation)]
     .filter(({ path }, at, all) => all.slice(at + 1).every((later) => !sameData(later.path, path)))
     .filter(({ path }) => !sameData(partAt(config, path), partAt(plan.config, path)))
     .map(({ text }) => text)
@@ -96,34 +106,39 @@ export function counterexampleOf(plan: Plan, subjects: Subjects, { variation, vi
 }
 
 /** A known bug with a trace that has no budget and no fix that it does not need. */
-export function metDefectOf(plan: Plan, subjects: Subjects, { id, says }: KnownDefect, found: Finding): MetDefect {
+export function reportKnownBugHit(
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  { id, says }: KnownBug,
+  found: SearchFinding,
+): MetDefect {
   return {
     id,
     says,
-    ...counterexampleOf(plan, subjects, withFewCorrections(subjects, withOwnBudgets(subjects, found))),
+    ...buildCounterexample(plan, subjects, dropNeedlessFixes(subjects, withOwnBudgets(subjects, found))),
   }
 }
 
 /** How a search ended, besides its tally. */
-export interface Ending {
+export interface SearchEnding {
   readonly properties: readonly Property<object>[]
   readonly isStopped: boolean
   readonly violation: Violation | undefined
 }
 
 /** The part of a report that random runs have too. `own` is the scenario's own cluster. */
-export function randomReportOf(
-  { seed }: Plan,
-  own: Subject,
-  { tally, states }: Collected,
-  ending: Ending,
+export function reportRandomRuns(
+  { seed }: SearchPlan,
+  own: SearchSubject,
+  { tally, states }: ResultCollector,
+  ending: SearchEnding,
 ): RandomReport {
   const { runs, steps, depth, judged, healed } = tally
   const { properties, isStopped, violation } = ending
   const goals = properties
     .filter(({ kind }) => kind === "sometimes")
     .map(({ name }) => [name, judged[name] ?? 0] as const)
-  const report = randomReport(properties, { seed, statesSeenMax }, violation, {
+  const report = buildRandomReport(properties, { seed, statesSeenMax }, violation, {
     runs,
     steps,
     depth,
@@ -131,17 +146,17 @@ export function randomReportOf(
     distinct: states.count(),
     isFull: states.isFull(),
     reached: new Map(goals.filter(([, times]) => times > 0)),
-    coverage: { ...actionsIn(tally, own), goals: Object.fromEntries(goals), healed },
+    coverage: { ...reportActions(tally, own), goals: Object.fromEntries(goals), healed },
   })
   // Not every cluster has every property.
   return { ...report, properties: report.properties.map((one) => ({ ...one, runs: judged[one.name] ?? 0 })) }
 }
 
 /** The properties of the scenario's own cluster, the properties of the others, and their goals as far as runs have reached them. */
-export function propertiesIn(
+export function collectProperties(
   { homes, judged }: SearchTally,
-  own: Subject,
-  subjects: Subjects,
+  own: SearchSubject,
+  subjects: SubjectBuilder,
 ): readonly Property<object>[] {
   const others = Object.entries(homes)
     .filter(([name]) => own.properties.every((one) => one.name !== name))
@@ -150,9 +165,9 @@ export function propertiesIn(
   return [...own.properties, ...others.filter(({ name, kind }) => kind !== "sometimes" || (judged[name] ?? 0) > 0)]
 }
 
-function actionsIn(
+function reportActions(
   { taken, possible }: SearchTally,
-  { model }: Subject,
+  { model }: SearchSubject,
 ): Pick<Coverage, "actions" | "neverEnabled" | "withoutBudget"> {
   const names = [...new Set([...model.actions.map(({ name }) => name), ...Object.keys(taken).sort()])]
   const withoutBudget = model.actions

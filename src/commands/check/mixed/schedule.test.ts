@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { combinationsOf } from "./combinations.ts"
-import { jobListOf } from "./job-list.ts"
-import type { Plan } from "./plan.ts"
-import { resultsOf, type SearchCrew } from "./schedule.ts"
-import { type NumberedFinding, nothing } from "./tally.ts"
+import { listCombinations } from "./combinations.ts"
+import { createJobList } from "./job-list.ts"
+import type { SearchPlan } from "./plan.ts"
+import { type JobPool, runJobs } from "./schedule.ts"
+import { emptyTally, type NumberedFinding } from "./tally.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
 const plan = {
@@ -12,7 +12,7 @@ const plan = {
   variations: [],
   isEndless: false,
   knownDefects: [{ id: "often" }, { id: "seldom" }],
-} as unknown as Plan
+} as unknown as SearchPlan
 const never = () => false
 
 /** Hits one bug in every fifth job and another in job 61, and notes its fixes as its clusters. */
@@ -23,7 +23,7 @@ const workUntil =
       (id) => !corrected.includes(id),
     )
     const tally = {
-      ...nothing,
+      ...emptyTally,
       clusters: Object.fromEntries(corrected.map((id) => [id, 1])),
       met: Object.fromEntries(met.map((id) => [id, {} as NumberedFinding])),
       broken: number === broken ? ({ job: number } as NumberedFinding) : null,
@@ -32,7 +32,7 @@ const workUntil =
   }
 
 /** Threads that answer late and out of order, and lose some jobs. */
-function unreliableCrew(work: (order: JobOrder) => JobResult): SearchCrew {
+function unreliableCrew(work: (order: JobOrder) => JobResult): JobPool {
   const queue: JobOrder[] = []
   let calls = 0
   return {
@@ -47,18 +47,18 @@ test.each([undefined, 2, 150])(
   "threads and shards give the results of one thread, with a violation in job %s",
   (broken) => {
     const work = workUntil(broken)
-    const alone = [...resultsOf(work, jobListOf(plan), never)]
+    const alone = [...runJobs(work, createJobList(plan), never)]
     expect(alone).toHaveLength(broken === undefined ? 210 : broken + 1)
-    expect([...resultsOf(work, jobListOf(plan), never, unreliableCrew(work))]).toEqual(alone)
+    expect([...runJobs(work, createJobList(plan), never, unreliableCrew(work))]).toEqual(alone)
     const shards = [1, 2, 3, 4, 5, 6, 7].flatMap((index) => [
-      ...resultsOf(work, jobListOf(plan, { index, count: 7 }), never),
+      ...runJobs(work, createJobList(plan, { index, count: 7 }), never),
     ])
     expect(shards.slice(0, alone.length)).toEqual(alone)
   },
 )
 
 test("a frequent bug is soon fixed, and a rare one can be hit to the end", () => {
-  const corrected = [...resultsOf(workUntil(), jobListOf(plan), never)].map(({ tally }) =>
+  const corrected = [...runJobs(workUntil(), createJobList(plan), never)].map(({ tally }) =>
     Object.keys(tally.clusters).join(),
   )
   expect([5, 6, 203, 204].map((number) => corrected[number])).toEqual(["", "often", "often", "often,seldom"])
@@ -66,7 +66,7 @@ test("a frequent bug is soon fixed, and a rare one can be hit to the end", () =>
 
 test("shards of a search without an end take turns", () => {
   const numbers = (index: number) => {
-    const list = jobListOf({ ...plan, isEndless: true }, { index, count: 3 })
+    const list = createJobList({ ...plan, isEndless: true }, { index, count: 3 })
     return Array.from({ length: 70 }, (_, position) => list.numberAt(position)).filter(list.isOwn)
   }
   const all = [1, 2, 3].flatMap(numbers).toSorted((a, b) => a - b)
@@ -74,7 +74,7 @@ test("shards of a search without an end take turns", () => {
 })
 
 test("the sweep has each pair and each triple once, and begins with the pairs of the first kinds", () => {
-  const all = combinationsOf(6).map((ranks) => ranks.join(""))
+  const all = listCombinations(6).map((ranks) => ranks.join(""))
   expect(all.slice(0, 5)).toEqual(["01", "02", "12", "001", "011"])
   expect(new Set(all).size).toBe(all.length)
   expect([2, 3].map((size) => all.filter((one) => one.length === size).length)).toEqual([15, 50])

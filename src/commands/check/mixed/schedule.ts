@@ -3,7 +3,7 @@ import { type JobList, openingJobs } from "./job-list.ts"
 import type { JobOrder, JobResult } from "./work.ts"
 
 /** Other threads that do jobs. The search never waits for them, and does a job itself if its result is late. */
-export interface SearchCrew {
+export interface JobPool {
   /** Whether another thread can take a job now. The counts are of jobs. */
   isFree(jobs: { readonly made: number; readonly left: number }): boolean
   give(order: JobOrder): void
@@ -15,14 +15,14 @@ export interface SearchCrew {
 const aheadMax = 512
 
 /** Does the jobs of a list up to the first violation of no known bug, and yields the results of its own ones in order. */
-export function* resultsOf(
+export function* runJobs(
   work: (order: JobOrder) => JobResult,
   list: JobList,
   shouldStop: () => boolean,
-  crew?: SearchCrew,
+  pool?: JobPool,
 ): Iterable<JobResult> {
   const done = new Map<number, JobResult>()
-  const metIn = new Map<string, number>()
+  const firstHitIn = new Map<string, number>()
   const kept: (readonly DifferingRun[])[] = []
   let begun = 0
   let made = 0
@@ -32,7 +32,7 @@ export function* resultsOf(
 
   function orderAt(position: number): JobOrder {
     const number = list.numberAt(position)
-    return { number, corrected: list.correctedIn(number, metIn), guidance: list.guidanceIn(number, kept) }
+    return { number, corrected: list.fixedIn(number, firstHitIn), guidance: list.guidanceIn(number, kept) }
   }
 
   function note(result: JobResult): void {
@@ -42,8 +42,8 @@ export function* resultsOf(
   }
 
   while (isWanted(made) && !shouldStop()) {
-    while (mayBegin() && crew?.isFree({ made, left: list.length - made })) {
-      crew.give(orderAt(begun))
+    while (mayBegin() && pool?.isFree({ made, left: list.length - made })) {
+      pool.give(orderAt(begun))
       begun += 1
     }
     if (mayBegin()) {
@@ -53,9 +53,9 @@ export function* resultsOf(
       // Repeat the oldest unfinished job instead of waiting for its thread.
       note(work(orderAt(made)))
     }
-    for (let result = crew?.receive(); result !== undefined; result = crew?.receive()) note(result)
+    for (let result = pool?.receive(); result !== undefined; result = pool?.receive()) note(result)
     for (let result = done.get(list.numberAt(made)); result && isWanted(made); result = done.get(list.numberAt(made))) {
-      for (const id of Object.keys(result.tally.met)) if (!metIn.has(id)) metIn.set(id, result.number)
+      for (const id of Object.keys(result.tally.met)) if (!firstHitIn.has(id)) firstHitIn.set(id, result.number)
       if (made < openingJobs) kept.push(result.kept ?? [])
       done.delete(result.number)
       made += 1

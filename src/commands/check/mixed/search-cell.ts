@@ -1,6 +1,6 @@
 import { exhaustive, type Progress, type Violation } from "../../../engine/index.ts"
-import { type Subject, withOnly } from "./subjects.ts"
-import type { Cell } from "./sweep.ts"
+import { restrictActions, type SearchSubject } from "./subjects.ts"
+import type { SweepCell } from "./sweep.ts"
 import type { SearchedCell } from "./tally.ts"
 
 /**
@@ -8,11 +8,11 @@ import type { SearchedCell } from "./tally.ts"
  * leads far beyond the first levels, so it is checked only where all states of a scenario were visited.
  */
 export function searchCell(
-  subject: Subject,
-  { of, number, actions, evaluationsMax, statesMax: maxStates }: Cell,
+  subject: SearchSubject,
+  { of, number, actions, evaluationsMax, statesMax: maxStates }: SweepCell,
   shouldStop: () => boolean,
 ): { readonly searched?: SearchedCell; readonly violation?: Violation | undefined } {
-  const { model, properties } = withOnly(subject, actions)
+  const { model, properties } = restrictActions(subject, actions)
   const judged = properties.filter(({ kind }) => kind === "always" || kind === "alwaysNext")
   const ofHealing = properties.filter(({ kind }) => kind === "afterHealing" && of === "scenario")
   if (judged.length + ofHealing.length === 0) return {}

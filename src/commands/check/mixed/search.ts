@@ -2,20 +2,20 @@ import { checkOptions } from "../../../engine/check-options.ts"
 import type { Property, Shard, Watch } from "../../../engine/index.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
 import { invariant } from "../../../support/errors.ts"
-import type { Judging } from "./blame.ts"
+import type { BlameContext } from "./blame.ts"
 import { reportChangedRules } from "./changed-rules.ts"
-import { Collected } from "./collect.ts"
-import { jobListOf } from "./job-list.ts"
-import type { Plan } from "./plan.ts"
+import { ResultCollector } from "./collect.ts"
+import { createJobList } from "./job-list.ts"
+import type { SearchPlan } from "./plan.ts"
 import {
-  counterexampleOf,
-  metDefectOf,
-  propertiesIn,
-  randomReportOf,
+  buildCounterexample,
+  collectProperties,
+  reportKnownBugHit,
+  reportRandomRuns,
+  reportStoredTraces,
   type SearchReport,
-  storedTracesIn,
 } from "./report.ts"
-import { resultsOf, type SearchCrew } from "./schedule.ts"
+import { type JobPool, runJobs } from "./schedule.ts"
 import { shrinkFinding } from "./shrink-cluster.ts"
 import { newSubjects } from "./subjects.ts"
 import { newSweep } from "./sweep.ts"
@@ -34,8 +34,8 @@ export interface SearchOptions extends Partial<Watch> {
 }
 
 /** What only the command line needs. */
-export interface Sharing {
-  readonly crew?: SearchCrew | undefined
+export interface SearchSharing {
+  readonly crew?: JobPool | undefined
   readonly shard?: Shard | undefined
   /** The results of all shards. They take the place of the jobs. */
   readonly results?: Iterable<JobResult> | undefined
@@ -44,7 +44,7 @@ export interface Sharing {
 }
 
 /** A report, and what a shard hands to `merge`. */
-export interface Searched {
+export interface MixedSearchResult {
   readonly report: SearchReport
   readonly properties: readonly Property<object>[]
   readonly tally: SearchTally
@@ -53,7 +53,7 @@ export interface Searched {
 
 const usualRuns = 1_000
 
-export function planOf(scenario: Scenario, options: Omit<SearchOptions, "properties">): Plan {
+export function createPlan(scenario: Scenario, options: Omit<SearchOptions, "properties">): SearchPlan {
   const {
     system,
     config,
@@ -91,47 +91,47 @@ export function planOf(scenario: Scenario, options: Omit<SearchOptions, "propert
   }
 }
 
-export function searchBy(
-  plan: Plan,
+export function runSearchPlan(
+  plan: SearchPlan,
   watch: Partial<Watch>,
-  { crew, shard, results, onViolation }: Sharing = {},
-): Searched {
+  { crew, shard, results, onViolation }: SearchSharing = {},
+): MixedSearchResult {
   let isStopped = false
   const shouldStop = (): boolean => {
     isStopped ||= watch.shouldStop?.() === true
     return isStopped
   }
   const subjects = newSubjects(plan)
-  const judging: Judging = { subjects, knownDefects: plan.knownDefects, shouldStop }
+  const blameContext: BlameContext = { subjects, knownDefects: plan.knownDefects, shouldStop }
   const own = subjects({ drawn: [], corrected: [] }, true)
   invariant(own, "a scenario has a valid configuration")
-  const work = newWorker(plan, judging)
-  const collected = new Collected(plan, watch)
-  collected.add(results ?? resultsOf(work, jobListOf(plan, shard), shouldStop, crew))
+  const work = newWorker(plan, blameContext)
+  const collected = new ResultCollector(plan, watch)
+  collected.add(results ?? runJobs(work, createJobList(plan, shard), shouldStop, crew))
   if (plan.insistsOnGoals && shard === undefined) collected.reachGoals(own, work, shouldStop)
   const { tally, states } = collected
   if (tally.broken !== null) onViolation?.(tally.broken.violation.property, tally)
-  const shrunk = tally.broken && shrinkFinding(plan, judging, tally.broken)
+  const shrunk = tally.broken && shrinkFinding(plan, blameContext, tally.broken)
   const cut = isStopped && shrunk?.violation.shortest !== true ? { shrinkingStopped: true } : {}
   const counterexample =
-    shrunk && counterexampleOf(plan, subjects, { ...shrunk, violation: { ...shrunk.violation, ...cut } })
-  const properties = propertiesIn(tally, own, subjects)
-  const knownDefects = plan.knownDefects.flatMap((defect) => {
-    const found = tally.met[defect.id]
-    return found === undefined ? [] : [metDefectOf(plan, subjects, defect, found)]
+    shrunk && buildCounterexample(plan, subjects, { ...shrunk, violation: { ...shrunk.violation, ...cut } })
+  const properties = collectProperties(tally, own, subjects)
+  const knownDefects = plan.knownDefects.flatMap((bug) => {
+    const found = tally.met[bug.id]
+    return found === undefined ? [] : [reportKnownBugHit(plan, subjects, bug, found)]
   })
   const sweepOf = (of: "faults" | "quorum") =>
     tally.cells.some((cell) => cell.of === of) ? newSweep(plan, subjects, of).reportOn(tally.cells) : null
   const whole = tally.cells.find(({ of }) => of === "scenario")
   const report = {
-    ...randomReportOf(plan, own, collected, { properties, isStopped, violation: counterexample?.violation }),
+    ...reportRandomRuns(plan, own, collected, { properties, isStopped, violation: counterexample?.violation }),
     clusters: Object.keys(tally.clusters).length,
     sweep: sweepOf("faults"),
     quorumSweep: sweepOf("quorum"),
     shortSearch: whole ? { states: whole.states, steps: whole.steps, isComplete: whole.isComplete } : null,
     changedRules: reportChangedRules(plan, subjects, tally, () => shard !== undefined || shouldStop()),
     directedRuns: tally.directedRuns ?? 0,
-    storedTraces: storedTracesIn(plan, tally),
+    storedTraces: reportStoredTraces(plan, tally),
     knownDefects,
     ...(counterexample && { counterexample }),
   }

@@ -1,9 +1,9 @@
 import { shorten } from "../../../engine/index.ts"
 import { partAt } from "../../../support/validate.ts"
-import type { Judging } from "./blame.ts"
-import { promptGroupsOf } from "./coarser.ts"
-import type { Plan } from "./plan.ts"
-import type { Finding } from "./subjects.ts"
+import type { BlameContext } from "./blame.ts"
+import { listPromptGroups } from "./coarser.ts"
+import type { SearchPlan } from "./plan.ts"
+import type { SearchFinding } from "./subjects.ts"
 
 /** A counterexample of up to so many steps fits a screen, and shrinks well step by step. */
 export const shortLength = 25
@@ -15,9 +15,14 @@ const statesAtFirst = 1_000
  * Shrinks a long counterexample by its faults and requests. Most of its steps deliver messages whose timing does not matter. So it
  * is tried in models that deliver all groups of messages at once, or all but one, and last in its own model.
  */
-export function byEvents(plan: Plan, { subjects, shouldStop }: Judging, found: Finding, rounds: number): Finding {
+export function shrinkByEvents(
+  plan: SearchPlan,
+  { subjects, shouldStop }: BlameContext,
+  found: SearchFinding,
+  rounds: number,
+): SearchFinding {
   const own = (partAt(subjects(found.variation)?.config, ["prompt"]) ?? []) as readonly string[]
-  const slow = promptGroupsOf(plan).filter((group) => !own.includes(group))
+  const slow = listPromptGroups(plan).filter((group) => !own.includes(group))
   const timings = [slow, ...slow.toReversed().map((late) => slow.filter((group) => group !== late)), []]
   let best = found
   const isDone = (): boolean => best.violation.length <= shortLength || shouldStop()

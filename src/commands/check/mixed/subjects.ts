@@ -1,14 +1,14 @@
 import { canSpend, isNotice, type Model, type Property, type Step, type Violation } from "../../../engine/index.ts"
 import { withAllowedLosses } from "../../../formats/spec/allowed-losses.ts"
 import { replacedRules, withoutRules } from "../../../formats/spec/extension.ts"
-import { correctionsOf } from "../../../formats/spec/known-defects.ts"
+import { collectFixes } from "../../../formats/spec/known-defects.ts"
 import { propertiesByName } from "../../../formats/spec/system.ts"
-import { type Alternative, settingsOf, varied } from "../../../formats/spec/variations.ts"
+import { toOverrides, tryOverrides, type VaryAlternative } from "../../../formats/spec/variations.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { type Plan, propertiesOf } from "./plan.ts"
+import { type SearchPlan, selectPlanProperties } from "./plan.ts"
 
 /** How a configuration differs from that of the scenario. */
-export interface Variation {
+export interface ScenarioVariation {
   /** For each list of `vary`, the number of an alternative. Empty for the scenario's own cluster. */
   readonly drawn: readonly number[]
   /** Further settings, by path: the timing and the size of a cell of the sweep. */
@@ -22,29 +22,29 @@ export interface Variation {
 }
 
 /** A variation, built. */
-export interface Subject {
+export interface SearchSubject {
   readonly config: unknown
   readonly model: Model<object>
   readonly properties: readonly Property<object>[]
 }
 
 /** A violation, and the variation in which its steps run. */
-export interface Finding {
-  readonly variation: Variation
+export interface SearchFinding {
+  readonly variation: ScenarioVariation
   readonly violation: Violation
 }
 
 /** Builds a variation. Undefined where its settings do not fit together. `isWatched`: the model also remembers what notices need. */
-export type Subjects = (variation: Variation, isWatched?: boolean) => Subject | undefined
+export type SubjectBuilder = (variation: ScenarioVariation, isWatched?: boolean) => SearchSubject | undefined
 
 /** The last subjects are kept, because shrinking and blaming return to them. */
 const keptMax = 48
 
-export function newSubjects(plan: Plan): Subjects {
+export function newSubjects(plan: SearchPlan): SubjectBuilder {
   const hasReplacedRules = replacedRules(plan.system).length > 0
-  const kept = new Map<string, Subject | undefined>()
+  const kept = new Map<string, SearchSubject | undefined>()
   return (variation, isWatched = false) => {
-    const settings = settingsIn(plan, variation)
+    const settings = listSettings(plan, variation)
     const key = JSON.stringify([
       settings.map(({ text }) => text),
       isWatched,
@@ -58,14 +58,14 @@ export function newSubjects(plan: Plan): Subjects {
   }
 }
 
-function withOriginalRules(plan: Plan, { originalRules }: Variation): Plan {
+function withOriginalRules(plan: SearchPlan, { originalRules }: ScenarioVariation): SearchPlan {
   if (originalRules === undefined) return plan
   return { ...plan, system: withoutRules(plan.system, originalRules === true ? undefined : originalRules) }
 }
 
-function build(plan: Plan, settings: Alternative, isWatched: boolean): Subject | undefined {
+function build(plan: SearchPlan, settings: VaryAlternative, isWatched: boolean): SearchSubject | undefined {
   const { system, allowedLosses, goal } = plan
-  const plain = varied(system, plan.config, settings)
+  const plain = tryOverrides(system, plan.config, settings)
   if (plain === undefined) return undefined
   const watched = system.watched?.(plain) ?? plain
   // The trace of a notice replays only in a model that remembers what it needs.
@@ -74,29 +74,35 @@ function build(plan: Plan, settings: Alternative, isWatched: boolean): Subject |
   const config = isForNotice ? watched : plain
   try {
     const model = system.model(isWatched && goal === undefined ? watched : config)
-    return { config, model, properties: withAllowedLosses(model, propertiesOf(plan, config), allowedLosses) }
+    return { config, model, properties: withAllowedLosses(model, selectPlanProperties(plan, config), allowedLosses) }
   } catch (error) {
     if (error instanceof QuorateError && error.code === "BAD_SPEC" && settings.length > 0) return undefined
     throw error
   }
 }
 
-export const correctionsIn = ({ knownDefects }: Pick<Plan, "knownDefects">, { corrected }: Variation): Alternative =>
-  correctionsOf(knownDefects.filter(({ id }) => corrected.includes(id)))
+export const listFixSettings = (
+  { knownDefects }: Pick<SearchPlan, "knownDefects">,
+  { corrected }: ScenarioVariation,
+): VaryAlternative => collectFixes(knownDefects.filter(({ id }) => corrected.includes(id)))
 
 /** The settings of a variation that are no budgets and no fixes. */
-export const clusterOf = (
-  { variations }: Pick<Plan, "variations">,
-  { drawn, settings = {} }: Variation,
-): Alternative => [...drawn.flatMap((index, list) => variations[list]?.[index] ?? []), ...settingsOf(settings)]
+export const listClusterSettings = (
+  { variations }: Pick<SearchPlan, "variations">,
+  { drawn, settings = {} }: ScenarioVariation,
+): VaryAlternative => [...drawn.flatMap((index, list) => variations[list]?.[index] ?? []), ...toOverrides(settings)]
 
-function settingsIn(plan: Plan, variation: Variation): Alternative {
+function listSettings(plan: SearchPlan, variation: ScenarioVariation): VaryAlternative {
   const { budgets } = variation
   const only = Object.keys(budgets === undefined ? {} : budgetsIn(plan.config)).map(
     (name) => [`budgets.${name}`, budgets?.[name] ?? 0] as const,
   )
   // An alternative that switches a budget off has the last word.
-  return [...settingsOf(Object.fromEntries(only)), ...clusterOf(plan, variation), ...correctionsIn(plan, variation)]
+  return [
+    ...toOverrides(Object.fromEntries(only)),
+    ...listClusterSettings(plan, variation),
+    ...listFixSettings(plan, variation),
+  ]
 }
 
 /** The budgets of a configuration that are above 0. */
@@ -106,12 +112,12 @@ export function budgetsIn(config: unknown): Readonly<Record<string, number>> {
 }
 
 /** The budgets of a subject that some step can spend. */
-export function spendable({ config, model }: Subject): Readonly<Record<string, number>> {
+export function findSpendableBudgets({ config, model }: SearchSubject): Readonly<Record<string, number>> {
   return Object.fromEntries(Object.entries(budgetsIn(config)).filter(([budget]) => canSpend(model, budget)))
 }
 
 /** How often some steps spend each budget. */
-export function spentIn({ actions }: Model<object>, steps: readonly Step[]): ReadonlyMap<string, number> {
+export function countSpentBudgets({ actions }: Model<object>, steps: readonly Step[]): ReadonlyMap<string, number> {
   const spent = new Map<string, number>()
   for (const { action } of steps) {
     const budget = actions.find(({ name }) => name === action)?.spends
@@ -121,7 +127,7 @@ export function spentIn({ actions }: Model<object>, steps: readonly Step[]): Rea
 }
 
 /** A subject in which only some actions run. Its traces replay in the whole one. */
-export function withOnly(subject: Subject, names: readonly string[] | undefined): Subject {
+export function restrictActions(subject: SearchSubject, names: readonly string[] | undefined): SearchSubject {
   const { model } = subject
   return names === undefined
     ? subject

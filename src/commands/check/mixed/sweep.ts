@@ -1,19 +1,26 @@
-import { dataText } from "../../../engine/data.ts"
+import { toCanonicalJson } from "../../../engine/data.ts"
 import type { SweepSetup } from "../../../formats/spec/system.ts"
 import { partAt } from "../../../support/validate.ts"
-import { type Combination, combinationsOf } from "./combinations.ts"
-import type { Plan } from "./plan.ts"
-import { budgetsIn, type Subject, type Subjects, spendable, type Variation, withOnly } from "./subjects.ts"
+import { type FaultCombination, listCombinations } from "./combinations.ts"
+import type { SearchPlan } from "./plan.ts"
+import {
+  budgetsIn,
+  findSpendableBudgets,
+  restrictActions,
+  type ScenarioVariation,
+  type SearchSubject,
+  type SubjectBuilder,
+} from "./subjects.ts"
 import type { SearchedCell } from "./tally.ts"
 
 /** One tiny exhaustive search of the sweep. */
-export interface Cell {
+export interface SweepCell {
   readonly of: SearchedCell["of"]
   /** The only actions that run. All if it is absent. */
   readonly actions?: readonly string[] | undefined
   /** Its place in the sweep. */
   readonly number: number
-  readonly variation: Variation
+  readonly variation: ScenarioVariation
   /** It goes no deeper once the model's code has run so often. That takes most of its time, and states are cheap. */
   readonly evaluationsMax: number
   readonly statesMax: number
@@ -43,12 +50,12 @@ export interface SweepReport {
 /** An ordered list of tiny exhaustive searches: each pair of fault types, and then each triple. */
 export interface Sweep {
   /** Undefined beyond the end, and where the scenario does not allow these faults together. */
-  cellAt(number: number, corrected: readonly string[]): Cell | undefined
+  cellAt(number: number, corrected: readonly string[]): SweepCell | undefined
   reportOn(cells: readonly SearchedCell[]): SweepReport
 }
 
 /** A cluster with its timing, and the requests that every cell has. */
-interface Stage {
+interface SweepCluster {
   readonly drawn: readonly number[]
   readonly settings: Readonly<Record<string, unknown>>
   readonly work: Readonly<Record<string, number>>
@@ -68,29 +75,30 @@ const rounds = [
 const clustersMax = 2
 
 /** A quorum has faults of its own in every search, so its sweep begins with single kinds. */
-export function newSweep(plan: Plan, subjects: Subjects, of: "faults" | "quorum"): Sweep {
+export function newSweep(plan: SearchPlan, subjects: SubjectBuilder, of: "faults" | "quorum"): Sweep {
   const allowed = budgetsIn(plan.config)
-  const stages = stagesOf(plan, subjects, of)
+  const sweepClusters = listSweepClusters(plan, subjects, of)
   const kinds = Object.keys(allowed)
-    .filter((name) => stages.some((stage) => stage.kinds.includes(name)))
+    .filter((name) => sweepClusters.some((sweepCluster) => sweepCluster.kinds.includes(name)))
     .toSorted((a, b) => (allowed[b] as number) - (allowed[a] as number))
   const combinations = [
     ...(of === "quorum" && kinds.length > 1 ? kinds.map((_, rank) => [rank]) : []),
-    ...combinationsOf(kinds.length),
+    ...listCombinations(kinds.length),
   ]
-  const cellsInRound = combinations.length * stages.length
+  const cellsInRound = combinations.length * sweepClusters.length
   const combinationAt = (number: number) =>
-    combinations[Math.floor((number % cellsInRound) / stages.length)] as Combination
+    combinations[Math.floor((number % cellsInRound) / sweepClusters.length)] as FaultCombination
 
-  function cellAt(number: number, corrected: readonly string[]): Cell | undefined {
+  function cellAt(number: number, corrected: readonly string[]): SweepCell | undefined {
     const limits = rounds[Math.floor(number / cellsInRound)]
-    const stage = stages[number % stages.length]
-    if (limits === undefined || stage === undefined) return undefined
+    const sweepCluster = sweepClusters[number % sweepClusters.length]
+    if (limits === undefined || sweepCluster === undefined) return undefined
     const names = combinationAt(number).map((rank) => kinds[rank] as string)
     const times = (name: string): number => names.filter((one) => one === name).length
-    if (names.some((name) => !stage.kinds.includes(name) || times(name) > (allowed[name] as number))) return undefined
-    const budgets = { ...stage.work, ...Object.fromEntries(names.map((name) => [name, times(name)])) }
-    const { drawn, settings, actions } = stage
+    if (names.some((name) => !sweepCluster.kinds.includes(name) || times(name) > (allowed[name] as number)))
+      return undefined
+    const budgets = { ...sweepCluster.work, ...Object.fromEntries(names.map((name) => [name, times(name)])) }
+    const { drawn, settings, actions } = sweepCluster
     return { of, actions, number, variation: { drawn, settings, budgets, corrected }, ...limits }
   }
 
@@ -115,51 +123,57 @@ export function newSweep(plan: Plan, subjects: Subjects, of: "faults" | "quorum"
       kinds,
       pairsOf: covered(2),
       triplesOf: covered(3),
-      about: stages[0]?.about ?? null,
+      about: sweepClusters[0]?.about ?? null,
       ...(of === "quorum" && { singlesOf: covered(1) }),
-      prompt: promptIn(searched.map(({ number }) => stages[number % stages.length] as Stage)),
+      prompt: summarisePromptGroups(
+        searched.map(({ number }) => sweepClusters[number % sweepClusters.length] as SweepCluster),
+      ),
     }
   }
 
   return { cellAt, reportOn }
 }
 
-function promptIn(stages: readonly Stage[]): NonNullable<SweepReport["prompt"]> {
-  const groups = [...new Set(stages.flatMap(({ prompt }) => prompt))].sort()
-  const always = groups.filter((group) => stages.every(({ prompt }) => prompt.includes(group)))
+function summarisePromptGroups(sweepClusters: readonly SweepCluster[]): NonNullable<SweepReport["prompt"]> {
+  const groups = [...new Set(sweepClusters.flatMap(({ prompt }) => prompt))].sort()
+  const always = groups.filter((group) => sweepClusters.every(({ prompt }) => prompt.includes(group)))
   return { always, sometimes: groups.filter((group) => !always.includes(group)) }
 }
 
-function stagesOf(plan: Plan, subjects: Subjects, of: "faults" | "quorum"): readonly Stage[] {
+function listSweepClusters(
+  plan: SearchPlan,
+  subjects: SubjectBuilder,
+  of: "faults" | "quorum",
+): readonly SweepCluster[] {
   const { system, variations } = plan
   if (of === "quorum" && system.quorum === undefined) return []
-  const clusters: (readonly Stage[])[] = []
+  const clusters: (readonly SweepCluster[])[] = []
   for (let first = 0; first < (variations[0]?.length ?? 1) && clusters.length < clustersMax; first += 1) {
     const drawn = variations.map((_, list) => (list === 0 ? first : 0))
     const subject = subjects({ drawn, corrected: [] }, true)
     if (subject === undefined) continue
     const setup = of === "quorum" ? system.quorum?.(subject.config) : (system.sweep?.(subject.config) ?? { work: {} })
-    if (setup !== undefined) clusters.push(stagesIn(plan, drawn, subject, setup))
+    if (setup !== undefined) clusters.push(expandSetup(plan, drawn, subject, setup))
   }
   return clusters.flat()
 }
 
-function stagesIn(
-  plan: Plan,
+function expandSetup(
+  plan: SearchPlan,
   drawn: readonly number[],
-  subject: Subject,
-  { about, work, settings = [{}], actions }: SweepSetup & Pick<Cell, "actions">,
-): readonly Stage[] {
+  subject: SearchSubject,
+  { about, work, settings = [{}], actions }: SweepSetup & Pick<SweepCell, "actions">,
+): readonly SweepCluster[] {
   const allowed = budgetsIn(plan.config)
-  const stage = {
+  const sweepCluster = {
     drawn,
     about,
     actions,
-    kinds: Object.keys(spendable(withOnly(subject, actions))).filter((name) => !(name in work)),
+    kinds: Object.keys(findSpendableBudgets(restrictActions(subject, actions))).filter((name) => !(name in work)),
     work: Object.fromEntries(Object.entries(work).map(([name, times]) => [name, Math.min(times, allowed[name] ?? 0)])),
   }
-  return [...new Map(settings.map((one) => [dataText(one), one])).values()].map((one) => ({
-    ...stage,
+  return [...new Map(settings.map((one) => [toCanonicalJson(one), one])).values()].map((one) => ({
+    ...sweepCluster,
     settings: one,
     prompt: [one.prompt ?? partAt(subject.config, ["prompt"]) ?? []].flat().map(String),
   }))

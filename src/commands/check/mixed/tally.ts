@@ -1,5 +1,5 @@
 import type { Property, RunTally } from "../../../engine/index.ts"
-import type { Finding, Subject, Variation } from "./subjects.ts"
+import type { ScenarioVariation, SearchFinding, SearchSubject } from "./subjects.ts"
 
 /** What some jobs of a search have done. Tallies add up, whichever thread or shard made them. */
 export interface SearchTally {
@@ -17,7 +17,7 @@ export interface SearchTally {
   /** By property: the runs that checked it or, for a goal, reached it. */
   readonly judged: Readonly<Record<string, number>>
   /** By property: a variation that has it. */
-  readonly homes: Readonly<Record<string, Variation>>
+  readonly homes: Readonly<Record<string, ScenarioVariation>>
   /** By cluster, as the numbers of its alternatives: its runs. */
   readonly clusters: Readonly<Record<string, number>>
   /** The cells of the sweep that were searched, by their numbers. */
@@ -46,13 +46,13 @@ export interface SearchedCell {
 }
 
 /** A finding with the number of its job. */
-export interface NumberedFinding extends Finding {
+export interface NumberedFinding extends SearchFinding {
   readonly job: number
   /** The stored trace whose replay led to it. */
   readonly trace?: string
 }
 
-export const nothing: SearchTally = {
+export const emptyTally: SearchTally = {
   runs: 0,
   steps: 0,
   depth: 0,
@@ -68,23 +68,23 @@ export const nothing: SearchTally = {
   broken: null,
 }
 
-export function sum(a: SearchTally, b: SearchTally): SearchTally {
+export function addTallies(a: SearchTally, b: SearchTally): SearchTally {
   return {
     runs: a.runs + b.runs,
     steps: a.steps + b.steps,
     depth: Math.max(a.depth, b.depth),
     healed: { runs: a.healed.runs + b.healed.runs, steps: a.healed.steps + b.healed.steps },
-    taken: joined(a.taken, b.taken, plus),
-    spent: joined(a.spent, b.spent, plus),
-    possible: joined(a.possible, b.possible, plus),
-    judged: joined(a.judged, b.judged, plus),
+    taken: mergeRecords(a.taken, b.taken, plus),
+    spent: mergeRecords(a.spent, b.spent, plus),
+    possible: mergeRecords(a.possible, b.possible, plus),
+    judged: mergeRecords(a.judged, b.judged, plus),
     homes: { ...b.homes, ...a.homes },
-    clusters: joined(a.clusters, b.clusters, plus),
+    clusters: mergeRecords(a.clusters, b.clusters, plus),
     cells: b.cells.length === 0 ? a.cells : [...a.cells, ...b.cells],
     traces: b.traces === undefined ? a.traces : { ...a.traces, ...b.traces },
-    differingRuns: joined(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
+    differingRuns: mergeRecords(a.differingRuns ?? {}, b.differingRuns ?? {}, plus),
     directedRuns: (a.directedRuns ?? 0) + (b.directedRuns ?? 0),
-    met: joined(a.met, b.met, earlier),
+    met: mergeRecords(a.met, b.met, earlier),
     broken: a.broken === null || b.broken === null ? (a.broken ?? b.broken) : earlier(a.broken, b.broken),
   }
 }
@@ -93,7 +93,7 @@ const plus = (a: number, b: number): number => a + b
 
 const earlier = (a: NumberedFinding, b: NumberedFinding): NumberedFinding => (b.job < a.job ? b : a)
 
-function joined<T>(
+function mergeRecords<T>(
   a: Readonly<Record<string, T>>,
   b: Readonly<Record<string, T>>,
   join: (a: T, b: T) => T,
@@ -104,7 +104,11 @@ function joined<T>(
 }
 
 /** The counts of some runs by name, because each variation has other actions and properties. */
-export function tallyOfRuns({ model, properties }: Subject, variation: Variation, made: RunTally): SearchTally {
+export function tallyRuns(
+  { model, properties }: SearchSubject,
+  variation: ScenarioVariation,
+  made: RunTally,
+): SearchTally {
   const { runs, steps, depth, healed } = made
   const goals = properties.filter(({ kind }) => kind === "sometimes")
   const runsOf = (property: Property<object>): number =>
@@ -112,14 +116,14 @@ export function tallyOfRuns({ model, properties }: Subject, variation: Variation
   const taken = Object.fromEntries(model.actions.map(({ name }, index) => [name, made.taken[index] ?? 0]))
   const tried = model.actions.filter(({ name }) => made.tried.includes(name))
   return {
-    ...nothing,
+    ...emptyTally,
     runs,
     steps,
     depth,
     healed,
     clusters: { [variation.drawn.join()]: runs },
     taken,
-    spent: spentBy(model, taken),
+    spent: sumSpentBudgets(model, taken),
     possible: Object.fromEntries(tried.map(({ name }) => [name, Number(made.possible.includes(name))])),
     judged: Object.fromEntries(properties.map((one) => [one.name, runsOf(one)])),
     homes: Object.fromEntries(properties.map(({ name }) => [name, variation])),
@@ -127,7 +131,10 @@ export function tallyOfRuns({ model, properties }: Subject, variation: Variation
 }
 
 /** How often each budget was spent, given how often each action ran. */
-export function spentBy({ actions }: Subject["model"], taken: SearchTally["taken"]): SearchTally["spent"] {
+export function sumSpentBudgets(
+  { actions }: SearchSubject["model"],
+  taken: SearchTally["taken"],
+): SearchTally["spent"] {
   const spent = new Map<string, number>()
   for (const { name, spends } of actions)
     if (spends !== undefined) spent.set(spends, (spent.get(spends) ?? 0) + (taken[name] ?? 0))

@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
 import { readScenario } from "../../../formats/spec/scenario.ts"
 import { packageRoot } from "../../../support/package-root.ts"
-import { crewOf } from "./crew.ts"
+import { newSearchPool } from "./crew.ts"
 
 test.each([
   ["published/kip-320", 2, false, 3, true],
@@ -14,7 +14,7 @@ test.each([
 ])("in %s with %i threads and verify %s, the others join after %i s", (name, threads, verify, seconds, bySize) => {
   let time = 100
   const scenario = readScenario(join(packageRoot, `spec/scenarios/${name}.yaml`), systems)
-  const crew = crewOf({ now: () => time, startSearch: () => {} }, scenario, threads, { symmetry: false, verify })
+  const crew = newSearchPool({ now: () => time, startSearch: () => {} }, scenario, threads, { symmetry: false, verify })
   time += seconds - 0.5
   expect(crew?.isOverdue?.()).toBe(false)
   time += 0.5

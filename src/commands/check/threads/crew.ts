@@ -1,21 +1,21 @@
 import type { Crew } from "../../../engine/exhaustive/options.ts"
 import { programOf } from "../../../engine/stages.ts"
 import type { Scenario } from "../../../formats/spec/scenario.ts"
-import type { Host } from "../host.ts"
+import type { CheckHost } from "../host.ts"
 import type { SearchJob } from "./jobs.ts"
 import { referToSystem } from "./jobs.ts"
 
 /** How long the first thread of a search works alone. */
-interface Solo {
+interface SoloLimits {
   readonly joinsAt: number
   readonly secondsMax: number
 }
 
-const usual: Solo = { joinsAt: 120_000, secondsMax: 3 }
+const usual: SoloLimits = { joinsAt: 120_000, secondsMax: 3 }
 /** Each thread learns the stages of effects again. So a second thread gains little at first, and slows down a shorter search. */
 const secondsWithStages = 20
 
-function soloFor({ actions }: Scenario["model"], threads: number, verify: boolean): Solo {
+function chooseSoloLimits({ actions }: Scenario["model"], threads: number, verify: boolean): SoloLimits {
   if (verify || actions.every(({ effect }) => programOf(effect) === undefined)) return usual
   return {
     joinsAt: Number.POSITIVE_INFINITY,
@@ -24,8 +24,8 @@ function soloFor({ actions }: Scenario["model"], threads: number, verify: boolea
 }
 
 /** The other threads of a search. They build the same model from the same configuration. */
-export function crewOf(
-  { startSearch, now }: Pick<Host, "startSearch" | "now">,
+export function newSearchPool(
+  { startSearch, now }: Pick<CheckHost, "startSearch" | "now">,
   { system, config, model, allowedLosses }: Scenario,
   threads: number,
   how: Pick<SearchJob, "symmetry" | "verify">,
@@ -33,7 +33,7 @@ export function crewOf(
   if (startSearch === undefined) return undefined
   const start: Crew["start"] = (memory, properties) =>
     startSearch({ ...referToSystem(system), config, properties, allowedLosses, memory, ...how }, threads)
-  const { joinsAt, secondsMax } = soloFor(model, threads, how.verify)
+  const { joinsAt, secondsMax } = chooseSoloLimits(model, threads, how.verify)
   const overdueAt = now() + secondsMax
   return { threads, start, joinsAt, isOverdue: () => now() >= overdueAt }
 }

@@ -2,7 +2,7 @@ import type { MessagePort } from "node:worker_threads"
 import type { RunJob, SharedMemory } from "../../../engine/index.ts"
 import type { AllowedLosses } from "../../../formats/spec/allowed-losses.ts"
 import type { AppliedExtension, ModuleSource, System } from "../../../formats/spec/system.ts"
-import type { PlanData } from "../mixed/plan.ts"
+import type { SearchPlanData } from "../mixed/plan.ts"
 
 /** Threads of a search at most. */
 export const workersMax = 64
@@ -45,7 +45,7 @@ export interface RunsJob extends SystemReference, Pick<SearchJob, "config" | "pr
 
 /** A job for the other threads of the strategy `mixed`. */
 export interface PlanJob extends SystemReference {
-  readonly plan: PlanData
+  readonly plan: SearchPlanData
 }
 
 /** The job with the port to which one thread sends its tallies. */

@@ -1,8 +1,8 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads"
 import type { RunCrew, RunTally } from "../../../engine/index.ts"
-import type { Host } from "../host.ts"
-import type { Plan } from "../mixed/plan.ts"
-import type { SearchCrew } from "../mixed/schedule.ts"
+import type { CheckHost } from "../host.ts"
+import type { SearchPlan } from "../mixed/plan.ts"
+import type { JobPool } from "../mixed/schedule.ts"
 import type { JobResult } from "../mixed/work.ts"
 import type { CheckOptions } from "../options.ts"
 import type { PlanJob, RunsJob } from "./jobs.ts"
@@ -10,13 +10,13 @@ import { referToSystem } from "./jobs.ts"
 import { newThreadCount } from "./thread-count.ts"
 
 /** The threads of the random runs of one check. */
-export interface CheckCrew extends RunCrew {
+export interface RunPool extends RunCrew {
   /** Drops the tallies that nobody has read, and returns how many threads there were. */
   close(): number
 }
 
 /** Each other thread builds the same model, and sends its tallies through a channel of its own. */
-export function newRunCrew(host: Host, request: CheckOptions, built: Omit<RunsJob, "runs">): CheckCrew | undefined {
+export function newRunPool(host: CheckHost, request: CheckOptions, built: Omit<RunsJob, "runs">): RunPool | undefined {
   if (host.startRuns === undefined) return undefined
   const threadsFor = newThreadCount(host, request)
   let threads = 1
@@ -45,7 +45,7 @@ export function newRunCrew(host: Host, request: CheckOptions, built: Omit<RunsJo
 
 /** Gives a job to all threads of random runs except the first, and returns a port to each. */
 function startThreads(
-  host: Host,
+  host: CheckHost,
   { verbose }: CheckOptions,
   job: RunsJob | PlanJob,
   threads: number,
@@ -60,7 +60,7 @@ function startThreads(
 }
 
 /** The other threads of the strategy `mixed`. */
-export interface JobCrew extends SearchCrew {
+export interface ClosableJobPool extends JobPool {
   /** Ends their work, and returns how many threads there were. */
   close(): number
 }
@@ -69,7 +69,11 @@ export interface JobCrew extends SearchCrew {
 const queuedMax = 3
 
 /** Each other thread receives the plan, and then the numbers of its jobs through a channel of its own. */
-export function newJobCrew(host: Host, request: CheckOptions, { system, ...plan }: Plan): JobCrew | undefined {
+export function newJobPool(
+  host: CheckHost,
+  request: CheckOptions,
+  { system, ...plan }: SearchPlan,
+): ClosableJobPool | undefined {
   if (host.startRuns === undefined) return undefined
   const threadsFor = newThreadCount(host, request)
   let members: readonly { readonly port: MessagePort; queued: number }[] = []

@@ -1,5 +1,5 @@
 import type { RunCrew } from "../../../engine/index.ts"
-import type { Host } from "../host.ts"
+import type { CheckHost } from "../host.ts"
 import type { CheckOptions } from "../options.ts"
 import { workersMax } from "./jobs.ts"
 
@@ -12,7 +12,7 @@ const threadBytes = 512 * 1024 ** 2
 
 /** Decides how many threads make random runs: as many as `--workers` says, or all cores once the check proves to be long. */
 export function newThreadCount(
-  host: Pick<Host, "now" | "memory" | "cores">,
+  host: Pick<CheckHost, "now" | "memory" | "cores">,
   { search, budget = Number.POSITIVE_INFINITY, maxMemory }: Pick<CheckOptions, "search" | "budget" | "maxMemory">,
 ): RunCrew["threads"] {
   const { workers } = search

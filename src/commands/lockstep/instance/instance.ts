@@ -1,6 +1,6 @@
 import { findBuiltInSystem, findReleaseProfile, withReleaseRules } from "../../../driver/release.ts"
-import { dataText } from "../../../engine/data.ts"
-import { override, parseOverride } from "../../../formats/spec/overrides.ts"
+import { toCanonicalJson } from "../../../engine/data.ts"
+import { applyOverrides, parseOverride } from "../../../formats/spec/overrides.ts"
 import * as kraft from "../../../model/kraft/index.ts"
 import * as zk from "../../../model/zk-mode/index.ts"
 import { cached } from "../../../support/collections.ts"
@@ -30,7 +30,7 @@ const instances = new Map<string, Instance>()
 
 /** `partitions` is the largest number that the topic ever has. Recordings of equal clusters share their instances. */
 export const instanceOf = (cluster: ClusterShape, partitions: number, rules: Rules): Instance =>
-  cached(instances, dataText([cluster, partitions, rules]), () =>
+  cached(instances, toCanonicalJson([cluster, partitions, rules]), () =>
     modelledBy(withRules(cluster, rules, configOf(cluster, partitions))),
   )
 
@@ -59,5 +59,5 @@ function withRules(
   const named = findReleaseProfile(name, profile)
   if (typeof named === "string") throw new QuorateError("USAGE", `no model can follow this recording: ${named}`)
   const ofRelease = withReleaseRules({ profiles: { kafka: profile }, metadata: { kind: mode } }, config)
-  return override(findBuiltInSystem(name), ofRelease, set.map(parseOverride)) as KafkaConfig
+  return applyOverrides(findBuiltInSystem(name), ofRelease, set.map(parseOverride)) as KafkaConfig
 }

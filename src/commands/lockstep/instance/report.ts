@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import type { Comparison } from "./compare.ts"
 import { sumOf } from "./counts.ts"
 import { type Difference, seenIn, signatureOf } from "./difference.ts"
@@ -7,7 +7,7 @@ import { seenText, storyLines } from "./words.ts"
 /** The differences of some recordings, the most frequent first and each with its shortest timeline. Then the totals. */
 export function comparisonLines(comparisons: readonly Comparison[]): readonly string[] {
   const differences = comparisons.flatMap((comparison) => comparison.differences)
-  const groups = [...groupedBy(differences, signatureOf)].sort(([, a], [, b]) => b.length - a.length)
+  const groups = [...groupBy(differences, signatureOf)].sort(([, a], [, b]) => b.length - a.length)
   const lines = groups.flatMap(([signature, group]) => {
     const shortest = group.reduce((best, one) => (one.story.length < best.story.length ? one : best))
     return [`${group.length} × ${signature}`, ...differenceLines(shortest).map((line) => `  ${line}`), ""]

@@ -1,5 +1,5 @@
 import type { DriverState } from "../../../driver/driver.ts"
-import { changed } from "../../../engine/index.ts"
+import { applyEffect } from "../../../engine/index.ts"
 import {
   type BrokerId,
   brokerProcess,
@@ -66,7 +66,7 @@ export function sendRecord(state: DataPlane, partition: PartitionName, leader: B
   const back = linkName(broker, client)
   const { record: value, acks } = write
   return {
-    state: changed(state, ({ clientChannels }) => {
+    state: applyEffect(state, ({ clientChannels }) => {
       clientChannels[back] = []
       send(clientChannels, client, broker, { kind: "Produce", partition, value, acks: acks === 1 ? "1" : "all" })
     }),

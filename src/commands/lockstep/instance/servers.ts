@@ -1,6 +1,6 @@
 import { applyEvent, withCuts, withQuorum } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
-import { frozen } from "../../../engine/data.ts"
+import { deepFreeze } from "../../../engine/data.ts"
 import { findStep, take } from "../../../engine/walk.ts"
 import { type BrokerId, brokerProcess, replicaName } from "../../../model/broker/index.ts"
 import { controllerProcess } from "../../../model/kraft/names.ts"
@@ -43,7 +43,7 @@ function withPauses({ atRest, mode }: Instance, situation: DriverState, { paused
   const silent: string[] = paused.broker.map(brokerProcess)
   if (mode === "zookeeper") silent.push(...paused.quorum.map(serverProcess))
   else if (!hasQuorum) silent.push(controllerProcess)
-  const state = frozen({ ...situation.state, links, budgets })
+  const state = deepFreeze({ ...situation.state, links, budgets })
   const healed = { ...situation, state, hasQuorum: hasQuorum || mode === "zookeeper" }
   return withCuts(healed, (process) => silent.includes(process))
 }

@@ -1,5 +1,5 @@
 import type { DriverState } from "../../../driver/driver.ts"
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { ofTopic } from "../recording/changes.ts"
 import type { Tape } from "../recording/tape.ts"
@@ -24,7 +24,7 @@ export function followTopics(tape: Tape, topics: readonly string[], rules: Rules
   // While no server of the quorum fails, one does what they all do together, and is much faster.
   const hasFailures = tape.rounds.some(({ server }) => server?.role === "quorum")
   const cluster = { ...tape.cluster, quorum: hasFailures ? tape.cluster.quorum : 1 }
-  return [...groupedBy(topics, (topic) => partitionsOf(scenes, topic))].flatMap(([partitions, alike]) => {
+  return [...groupBy(topics, (topic) => partitionsOf(scenes, topic))].flatMap(([partitions, alike]) => {
     const firsts = alike.map((topic) => scenes.findIndex(({ round }) => ofTopic(round.requests, topic) !== undefined))
     const instance = instanceOf(cluster, partitions, rules)
     const starts = withoutTopic(instance, scenes, Math.max(...firsts))

@@ -1,4 +1,4 @@
-import { dataText, sameData } from "../../../engine/data.ts"
+import { sameData, toCanonicalJson } from "../../../engine/data.ts"
 import type { BrokerId } from "../../../model/broker/index.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { delaysIn } from "../instance/schedules.ts"
@@ -54,7 +54,7 @@ export function withPauses(setting: Setting, events: readonly OutsideEvent[]): r
 /** The key of a draft, and its keys without each pause. A pause that has had no effect so far can as well begin later. */
 function keysOf({ rehearsal, events, placed, kills }: Draft): readonly [string, ...string[]] {
   const { paused, held } = pausesIn(rehearsal)
-  const state = dataText([placed, kills, rehearsal.situation.state])
+  const state = toCanonicalJson([placed, kills, rehearsal.situation.state])
   const without = (broker?: BrokerId): string =>
     `${paused.filter((one) => one !== broker)} ${held.filter((one) => one !== broker)} ${state}`
   return [without(), ...(events.at(-1)?.action === "Pause" ? [] : held.map(without))]

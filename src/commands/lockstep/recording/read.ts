@@ -3,8 +3,8 @@ import { gunzipSync } from "node:zlib"
 import type * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { readText } from "../../../support/file.ts"
-import { dotted, refusal } from "../../../support/problem.ts"
-import { check } from "../../../support/validate.ts"
+import { formatPath, inputError } from "../../../support/problem.ts"
+import { validateData } from "../../../support/validate.ts"
 import { ofTopic, type Topics, withChanges } from "./changes.ts"
 import { headLine, type RoundLine, roundLine } from "./lines.ts"
 import type { ClusterShape, Move, Round, Tape } from "./tape.ts"
@@ -31,7 +31,7 @@ const refuseAt =
   (file: string, line: number): Refuse =>
   (...all) => {
     const problems = all.map((says) => ({ line, column: 1, says }))
-    throw refusal("BAD_TRACE", file, problems)
+    throw inputError("BAD_TRACE", file, problems)
   }
 
 /** The recording in a file. Fails with BAD_TRACE at the first line that is wrong. */
@@ -68,9 +68,11 @@ export function readLines<Head, Line>(file: string, head: z.ZodType<Head>, round
 }
 
 function parsed<T>(schema: z.ZodType<T>, line: string, refuse: Refuse): T {
-  const checked = check(schema, jsonIn(line, refuse))
+  const checked = validateData(schema, jsonIn(line, refuse))
   if (checked.ok) return checked.value
-  return refuse(...checked.mistakes.map(({ path, says }) => (path.length === 0 ? says : `${dotted(path)}: ${says}`)))
+  return refuse(
+    ...checked.mistakes.map(({ path, says }) => (path.length === 0 ? says : `${formatPath(path)}: ${says}`)),
+  )
 }
 
 function jsonIn(line: string, refuse: Refuse): unknown {

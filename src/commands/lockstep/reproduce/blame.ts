@@ -2,9 +2,9 @@ import { heal, runFairly } from "../../../engine/healing.ts"
 import { replay, type Step } from "../../../engine/index.ts"
 import { applyStep, initialState } from "../../../engine/walk.ts"
 import { withValue } from "../../../formats/spec/profiled-config.ts"
-import { brokenAt } from "../../../formats/trace/judge.ts"
+import { checkPropertyAt } from "../../../formats/trace/judge.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
-import { stepText } from "../../../formats/trace/steps.ts"
+import { formatTraceStep } from "../../../formats/trace/steps.ts"
 import { outsideEvents } from "./events.ts"
 import { type Obstacle, obstacle } from "./plan.ts"
 import type { Departure } from "./setting.ts"
@@ -21,11 +21,11 @@ function showsAtRest(
   const rest = (from: object): object => runFairly(protocol, from, stepsMax).state
   const start = initialState(model)
   let state = rest(replay(model, steps.slice(0, exact)).states.at(-1) ?? start)
-  if (brokenAt(property, state, start, steps[exact - 1]) !== null) return true
+  if (checkPropertyAt(property, state, start, steps[exact - 1]) !== null) return true
   for (const event of outsideEvents({ model }, steps.slice(exact))) {
     const before = state
     state = rest(applyStep(model, before, event) ?? before)
-    if (brokenAt(property, state, before, event) !== null) return true
+    if (checkPropertyAt(property, state, before, event) !== null) return true
   }
   return property.kind === "afterHealing" && property.broken(heal(model, state, stepsMax, property).state) !== null
 }
@@ -49,7 +49,7 @@ export function timingObstacle(trace: Trace, length: number): Obstacle | undefin
     if (showsAtRest(trace, steps, middle)) shown = middle
     else gone = middle
   }
-  const step = stepText(steps[gone] as Step)
+  const step = formatTraceStep(steps[gone] as Step)
   return obstacle(
     shown,
     `${step} needs exact timing. If the cluster settles before that step, ${name} is not violated.`,

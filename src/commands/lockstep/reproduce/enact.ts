@@ -1,6 +1,6 @@
 import { applyEvent, withQuorum } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
-import { changed } from "../../../engine/index.ts"
+import { applyEffect } from "../../../engine/index.ts"
 import {
   type BrokerId,
   type DataPlane,
@@ -139,7 +139,7 @@ function written(setting: Setting, { situation, cues }: Progress, event: Outside
   const { partition = 0 } = write
   const view = expectedRounds(cues).findLast(({ topics }) => topics !== undefined)?.topics?.[topic]?.[partition]
   if (view === undefined) return undefined
-  const numbered = changed(situation.state, ({ counters }) => {
+  const numbered = applyEffect(situation.state, ({ counters }) => {
     counters.records = record
   })
   const { state, answerAt } = sendRecord(numbered, partitionName(topic, partition), view.leader, write)

@@ -2,9 +2,9 @@ import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { profileIn } from "../../../formats/spec/configuration.ts"
 import { judgeTrace } from "../../../formats/trace/judge.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
-import { stepText } from "../../../formats/trace/steps.ts"
+import { formatTraceStep } from "../../../formats/trace/steps.ts"
 import { upTo } from "../../../model/up-to.ts"
-import { listed, textOf } from "../../../support/text.ts"
+import { formatData, formatList } from "../../../support/text.ts"
 import type { KafkaConfig } from "../instance/modelled.ts"
 import { withPauses } from "../pauses/search.ts"
 import { neededDepartures, timingObstacle } from "./blame.ts"
@@ -43,13 +43,13 @@ function planFor(trace: Trace, release: string): Plan | Obstacle {
   if (judgement.kind === "refused")
     return obstacle(
       judgement.refusal.index + 1,
-      `The model rejects ${stepText(judgement.refusal.step)}: ${judgement.refusal.why}.`,
+      `The model rejects ${formatTraceStep(judgement.refusal.step)}: ${judgement.refusal.why}.`,
     )
   if (!("step" in judgement))
     return obstacle(null, `In the model, these steps do not reproduce ${trace.property.name}.`)
   const leftOut = "leftOut" in judgement ? judgement.leftOut[0] : undefined
   if (leftOut !== undefined)
-    return obstacle(leftOut.index + 1, `With --set, the model rejects ${stepText(leftOut.step)}.`)
+    return obstacle(leftOut.index + 1, `With --set, the model rejects ${formatTraceStep(leftOut.step)}.`)
   const events = eventsOf(trace, judgement.step)
   const impossible = events.map(impossibility).find((found) => found !== undefined)
   return impossible ?? planIn(trace, settingFor(trace, release), events, judgement.step)
@@ -63,7 +63,7 @@ function eventsOf(trace: Trace, length: number): readonly OutsideEvent[] {
 
 function impossibility(event: OutsideEvent): Obstacle | undefined {
   const why = whyNoMove(event)
-  return why === undefined ? undefined : obstacle(event.step, `${stepText(event)} ${why}.`)
+  return why === undefined ? undefined : obstacle(event.step, `${formatTraceStep(event)} ${why}.`)
 }
 
 function planIn(trace: Trace, setting: Setting, given: readonly OutsideEvent[], length: number): Plan | Obstacle {
@@ -113,10 +113,12 @@ function whyNotShown(trace: Trace, setting: Setting, { broken, leftOut }: Rehear
   return obstacle(leftOut[0]?.step ?? last, needed.length === 0 ? gone : `${gone} They need ${departuresText(needed)}.`)
 }
 
-const valueText = (value: unknown): string => (value === undefined ? "unset" : textOf(value))
+const valueText = (value: unknown): string => (value === undefined ? "unset" : formatData(value))
 
 const departuresText = (departures: readonly Departure[]): string =>
-  listed(departures.map(({ id, inTrace, inCluster }) => `${id}=${valueText(inTrace)} (real: ${valueText(inCluster)})`))
+  formatList(
+    departures.map(({ id, inTrace, inCluster }) => `${id}=${valueText(inTrace)} (real: ${valueText(inCluster)})`),
+  )
 
 /** How a real cluster of a release differs from the cluster of a trace: in its version, its rules and its settings. */
 function departureNotes(trace: Trace, release: string): readonly string[] {
@@ -141,4 +143,4 @@ function departureNotes(trace: Trace, release: string): readonly string[] {
 }
 
 const leftOutNote = (event: OutsideEvent): string =>
-  `Step ${event.step}, ${stepText(event)}, is skipped. It is not possible in a settled cluster, and the violation does not need it.`
+  `Step ${event.step}, ${formatTraceStep(event)}, is skipped. It is not possible in a settled cluster, and the violation does not need it.`

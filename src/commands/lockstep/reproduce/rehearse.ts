@@ -2,8 +2,8 @@ import { crash } from "../../../driver/apply.ts"
 import type { DriverState } from "../../../driver/driver.ts"
 import { heal } from "../../../engine/healing.ts"
 import type { Property, Where } from "../../../engine/index.ts"
-import { enabledOf } from "../../../engine/walk.ts"
-import { brokenAt } from "../../../formats/trace/judge.ts"
+import { listEnabledSteps } from "../../../engine/walk.ts"
+import { checkPropertyAt } from "../../../formats/trace/judge.ts"
 import type { DataPlane } from "../../../model/broker/index.ts"
 import { enactWithPauses, pausesIn } from "../pauses/enact.ts"
 import { resume } from "../pauses/events.ts"
@@ -61,7 +61,7 @@ export function afterEvent(
   // The real cluster kills a broker that cannot register, so that is the last moment at which a client sees it.
   const lockedOut = after.cues.at(-1)?.expected?.lockedOut ?? []
   const whereOf = (property: Property<DataPlane>): Where | null =>
-    brokenAt(property as Property<object>, state, before.situation.state, event) ??
+    checkPropertyAt(property as Property<object>, state, before.situation.state, event) ??
     (lockedOut.length > 0 ? brokenForGood(setting, property, state) : null)
   const now = judged(setting, { ...before, ...after }, whereOf, real)
   return { ...now, situation: crash(setting, now.situation, lockedOut) }
@@ -70,7 +70,10 @@ export function afterEvent(
 /** The starts of all servers that are down, those of the quorum first. */
 function restarts({ model }: Setting, { state, hasQuorum }: DriverState): readonly OutsideEvent[] {
   const healing = model.actions.filter(({ kind }) => kind === "healing")
-  return [...(hasQuorum ? [] : [{ action: "RestartController", choice: { voter: 1 } }]), ...enabledOf(healing, state)]
+  return [
+    ...(hasQuorum ? [] : [{ action: "RestartController", choice: { voter: 1 } }]),
+    ...listEnabledSteps(healing, state),
+  ]
     .filter(({ action }) => /^Restart(Broker|Server|Controller)$/.test(action))
     .toSorted((a, b) => Number(a.action === "RestartBroker") - Number(b.action === "RestartBroker"))
     .map(({ action, choice }) => ({ action, choice, step: null }))

@@ -1,9 +1,9 @@
 import { systems } from "../../../../properties/systems.ts"
 import { ruleChoices } from "../../../formats/spec/choices.ts"
 import { profileIn } from "../../../formats/spec/configuration.ts"
-import { type Profile, profileFor, readProfiles } from "../../../formats/spec/profiles.ts"
-import { releaseNamed } from "../../../formats/spec/release-names.ts"
-import { valuesOf } from "../../../formats/trace/baseline.ts"
+import { type Profile, readProfiles, resolveProfile } from "../../../formats/spec/profiles.ts"
+import { parseReleaseName } from "../../../formats/spec/release-names.ts"
+import { readBaselineValues } from "../../../formats/trace/baseline.ts"
 import type { Trace } from "../../../formats/trace/read.ts"
 import { newestBaseline } from "../../../formats/trace/trace.ts"
 import { checkRelease, releaseOf } from "../../../real-servers/releases.ts"
@@ -13,7 +13,7 @@ import { type Departure, departuresIn, modeOf } from "./setting.ts"
 
 /** The profile that has the rules of a release. */
 export function profileOfRelease({ system }: Trace, release: string): Profile {
-  const named = profileFor(packageRoot, release, system, systems)
+  const named = resolveProfile(packageRoot, release, system, systems)
   invariant(typeof named !== "string", `${release} can run, and has no profile`)
   return named.profile
 }
@@ -22,7 +22,7 @@ export function profileOfRelease({ system }: Trace, release: string): Profile {
 export function releaseFor(trace: Trace, wanted: string | undefined): string {
   const mode = modeOf(trace)
   if (wanted !== undefined) {
-    const { product = "kafka", version: number = wanted } = releaseNamed(wanted) ?? {}
+    const { product = "kafka", version: number = wanted } = parseReleaseName(wanted) ?? {}
     const version = product === "kafka" ? number : wanted
     const release = releaseOf(/^\d+\.\d+$/.test(version) ? `${version}.0` : "", mode) ?? `kafka-${version}`
     checkRelease(release, mode)
@@ -47,7 +47,7 @@ export function releaseFor(trace: Trace, wanted: string | undefined): string {
 /** The newest release that lacks the fewest rules of a trace. Defaults count less, also those of the time when it was written. */
 function nearest(trace: Trace, releases: readonly string[]): string {
   const defaults = new Map(ruleChoices(trace.system).map(({ id, values }) => [id, values[0]]))
-  const former = valuesOf(newestBaseline, trace.system.name)
+  const former = readBaselineValues(newestBaseline, trace.system.name)
   const isChosen = ({ id, inTrace }: Departure): boolean => inTrace !== defaults.get(id) && inTrace !== former[id]
   const [best] = releases
     .toReversed()

@@ -1,7 +1,7 @@
 import { type BigIntStats, readdirSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
-import { reason } from "../../../support/file.ts"
+import { describeFileError } from "../../../support/file.ts"
 
 const deepest = 6
 const entriesMost = 20_000
@@ -45,7 +45,7 @@ function namesIn(folder: string, isNamed: boolean): readonly string[] | undefine
   try {
     return readdirSync(folder).sort()
   } catch (error) {
-    if (isNamed) throw new QuorateError("FILE", `${folder}: ${reason(error)}`, { cause: error })
+    if (isNamed) throw new QuorateError("FILE", `${folder}: ${describeFileError(error)}`, { cause: error })
     return undefined
   }
 }

@@ -1,5 +1,5 @@
 import { basename } from "node:path"
-import { list } from "../../../support/nearest.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import { mistakeAt } from "./mistake.ts"
 
 /** A kind of file that is not read. A file is of this kind if its name or its text fits. */
@@ -176,7 +176,7 @@ function shapeOf(text: string): string {
   ] as const) {
     const keys = lines.flatMap((line) => pattern.exec(line)?.[1] ?? [])
     if (keys.length > 0 && keys.length === lines.length)
-      return `${format} with the ${keys.length > 1 ? "keys" : "key"} ${list([...new Set(keys)], 5)}`
+      return `${format} with the ${keys.length > 1 ? "keys" : "key"} ${joinTruncated([...new Set(keys)], 5)}`
   }
   return "text"
 }

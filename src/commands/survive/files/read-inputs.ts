@@ -1,6 +1,6 @@
 import { relative } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
-import { list } from "../../../support/nearest.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import { embedsSettings, refusalOf } from "./foreign.ts"
 import { mistakeAt } from "./mistake.ts"
 import { type ServerFile, serverFile, serversOf } from "./server-files.ts"
@@ -91,7 +91,7 @@ function refuseUnread(left: readonly Source[], { used, mistakes }: Outcome): voi
   const folder = left[0]?.foundIn
   if (folder === undefined || used.size > 0) return
   const [cause] = mistakes.values()
-  const says = `expected the files of a Kafka cluster, found none among ${list(
+  const says = `expected the files of a Kafka cluster, found none among ${joinTruncated(
     left.map(({ file }) => relative(folder, file)),
     5,
   )}`

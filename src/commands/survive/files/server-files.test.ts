@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest"
 import { cpuSeconds } from "../../../../test/time.ts"
-import { propertiesIn } from "../../../support/java-properties.ts"
+import { parseJavaProperties } from "../../../support/java-properties.ts"
 import { serverFile, serversOf } from "./server-files.ts"
 
-const valuesIn = (text: string) => propertiesIn(text, "f").map(({ name, value, line }) => `${line} ${name}|${value}`)
+const valuesIn = (text: string) =>
+  parseJavaProperties(text, "f").map(({ name, value, line }) => `${line} ${name}|${value}`)
 const read = (text: string, file = "f") => serverFile(text, file)?.process
 
 describe("Java's format", () => {
@@ -17,7 +18,7 @@ describe("Java's format", () => {
   })
 
   test("a long run of backslashes is read in linear time", () => {
-    const read = () => expect(propertiesIn(`a=${"\\".repeat(400_000)}x`, "f")[0]?.value).toHaveLength(200_001)
+    const read = () => expect(parseJavaProperties(`a=${"\\".repeat(400_000)}x`, "f")[0]?.value).toHaveLength(200_001)
     expect(cpuSeconds(read)).toBeLessThan(5)
   })
 })

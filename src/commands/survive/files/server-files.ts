@@ -1,5 +1,5 @@
 import { basename } from "node:path"
-import { type Entry, entriesIn, propertiesIn } from "../../../support/java-properties.ts"
+import { type PropertiesEntry, parseJavaProperties, splitPropertyEntries } from "../../../support/java-properties.ts"
 import { variablesIn } from "./compose/env-file.ts"
 import { type Draft, propertyOf } from "./containers/environment.ts"
 import { mistakeAt } from "./mistake.ts"
@@ -21,17 +21,18 @@ const ofOtherPrograms =
 const ofZooKeeper = /^(tickTime|initLimit|syncLimit|dataDir|clientPort|secureClientPort|dynamicConfigFile)$/
 /** Jinja, Go, ERB, the shell, and the marks that people put in for `sed`. */
 const placeholder = /\{\{|\{%|<%|\$[{(\w]|#\{|<[\w -]{1,40}>|%[A-Za-z_]{1,40}%|@[A-Za-z_]{1,40}@|__[A-Z_]{1,40}__/
-const isStatement = ({ text }: Entry): boolean => /^(?:\{\{|\{%|<%|%\{|\$\{|[\w.]{1,80}(?:\{\{|<%|\$\{))/.test(text)
+const isStatement = ({ text }: PropertiesEntry): boolean =>
+  /^(?:\{\{|\{%|<%|%\{|\$\{|[\w.]{1,80}(?:\{\{|<%|\$\{))/.test(text)
 
 /** Reads a text if it configures a server. Fails with BAD_SPEC if it is a template for such a text. */
 export function serverFile(text: string, file: string): ServerFile | undefined {
   if (text.length > longest || /\.(ya?ml|json)$/i.test(file)) return undefined
-  const all = entriesIn(text)
+  const all = splitPropertyEntries(text)
   const entries = all.filter((entry) => !isStatement(entry))
   const hasVariables =
     entries.every((entry) => /^(?:export\s+)?[\w-]+(?:=|$)/.test(entry.text)) && /^(export )?KAFKA_/m.test(text)
   if (!hasVariables && !areProperties(entries, file)) return undefined
-  const settings: readonly Draft[] = hasVariables ? settingsOfVariables(text, file) : propertiesIn(text, file)
+  const settings: readonly Draft[] = hasVariables ? settingsOfVariables(text, file) : parseJavaProperties(text, file)
   const kind = kindOf(settings)
   if (kind === undefined) return undefined
   const open = settings.find(({ name, value, isUnknown }) => isRelevant(name) && (isUnknown || placeholder.test(value)))
@@ -53,8 +54,8 @@ export function serverFile(text: string, file: string): ServerFile | undefined {
 }
 
 /** The last line would win, but two ids, each with its roles or its ZooKeeper, are the files of two servers, as `cat` joins them. */
-function refuseJoined(entries: readonly Entry[], file: string): void {
-  const differing = (name: RegExp): Entry | undefined => {
+function refuseJoined(entries: readonly PropertiesEntry[], file: string): void {
+  const differing = (name: RegExp): PropertiesEntry | undefined => {
     const [first, ...others] = entries.filter(({ text }) => name.test(text))
     return others.find(({ text }) => text !== first?.text)
   }
@@ -71,7 +72,7 @@ function refuseJoined(entries: readonly Entry[], file: string): void {
 const propertyShareMin = 0.75
 
 /** Java reads any text as properties. A real file has few stray lines, and none of the structure of another format. */
-function areProperties(entries: readonly Entry[], file: string): boolean {
+function areProperties(entries: readonly PropertiesEntry[], file: string): boolean {
   const count = (pattern: RegExp): number => entries.filter(({ text }) => pattern.test(text)).length
   if (count(/^(?:---|- |\[.*\]$|[{}]$|[\w-]+:\s*(?:[|>][+-]?)?$|[\w" -]+\{$)/) > 0) return false
   const withEquals = count(/^[\w.-]+\s*=/)

@@ -1,8 +1,8 @@
 import { closeSync, openSync, statSync } from "node:fs"
 import { basename, dirname } from "node:path"
-import { encodingOf } from "../../../support/encoding.ts"
+import { detectEncoding } from "../../../support/encoding.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { readSome, reason } from "../../../support/file.ts"
+import { describeFileError, readSome } from "../../../support/file.ts"
 import { filesBelow, identityOf } from "./folder.ts"
 import { inputText } from "./text.ts"
 
@@ -128,7 +128,7 @@ function beginsAsText(file: string): boolean {
 /** UTF-16 has zero bytes, but no character that is zero. */
 function isBinary(bytes: Uint8Array): boolean {
   const start = bytes.subarray(0, 1024)
-  if (encodingOf(start) === "utf-8") return start.includes(0)
+  if (detectEncoding(start) === "utf-8") return start.includes(0)
   return start.some((byte, at) => at % 2 === 0 && byte === 0 && start[at + 1] === 0)
 }
 
@@ -137,6 +137,6 @@ function failingAs<T>(file: string, read: () => T): T {
     return read()
   } catch (error) {
     if (error instanceof QuorateError) throw error
-    throw new QuorateError("FILE", `${file}: ${reason(error)}`, { cause: error })
+    throw new QuorateError("FILE", `${file}: ${describeFileError(error)}`, { cause: error })
   }
 }

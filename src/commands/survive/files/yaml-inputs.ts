@@ -1,6 +1,6 @@
 import { basename, dirname, relative, sep } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
-import { list } from "../../../support/nearest.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import { composeProject, isCompose } from "./compose/project.ts"
 import { identityOf, statOf } from "./folder.ts"
 import { refuseTemplate } from "./foreign.ts"
@@ -102,7 +102,7 @@ function groupsOf(
     if (chosen !== undefined) return found.filter(({ file }) => file === chosen)
     throw new QuorateError(
       "BAD_SPEC",
-      `${folder}: expected ${defaults[0]}, found ${files.length} ${title}: ${list(
+      `${folder}: expected ${defaults[0]}, found ${files.length} ${title}: ${joinTruncated(
         files.map((file) => relative(folder ?? "", file)),
         5,
       )}. Name the ones to use`,

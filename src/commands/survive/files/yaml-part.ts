@@ -1,6 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments } from "yaml"
-import { refusal } from "../../../support/problem.ts"
-import { guard, type Refused } from "../../../support/yaml/guard.ts"
+import { inputError } from "../../../support/problem.ts"
+import { guardYaml, type YamlRejection } from "../../../support/yaml/guard.ts"
 import { explainSyntax } from "../../../support/yaml/syntax.ts"
 import { indented } from "./yaml-indents.ts"
 import { documentsIn, lineFinder, listIn, type Piece } from "./yaml-pieces.ts"
@@ -98,10 +98,10 @@ export function* eachYamlDocument(text: string, file: string): Generator<YamlPar
 }
 
 /** The roots of the documents in a text, or its first mistake. */
-function parsed(text: string): readonly (Node | null)[] | Refused {
+function parsed(text: string): readonly (Node | null)[] | YamlRejection {
   // The guard takes many spaces for deep nesting, even on a line that has no value.
   const measured = text.replaceAll(/^ {100,}(?=#|$)/gm, (spaces) => "\n".repeat(spaces.length))
-  const refused = guard(measured, { isForeign: true })
+  const refused = guardYaml(measured, { isForeign: true })
   if (refused !== null) return refused
   const options = { prettyErrors: false, logLevel: "error", schema: "failsafe", uniqueKeys: false } as const
   const documents = parseAllDocuments(text, { ...options, merge: false, resolveKnownTags: false })
@@ -209,6 +209,6 @@ class Reader {
     const { text, file, lineAt } = this.#source
     const offset = piece.offsetOf(index)
     const column = offset === 0 ? 1 : offset - text.lastIndexOf("\n", offset - 1)
-    return refusal("BAD_SPEC", file, [{ line: lineAt(offset), column, says }])
+    return inputError("BAD_SPEC", file, [{ line: lineAt(offset), column, says }])
   }
 }

@@ -1,4 +1,4 @@
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import type { Configured } from "../files/setting.ts"
 import { type Address, controllersOf, isOwn, peersOf, resolverFor, zooKeeperOf } from "./addresses.ts"
 import { settingOf } from "./values.ts"
@@ -23,7 +23,7 @@ function joined(processes: readonly Configured[], keysOf: (one: Configured) => r
   }
   for (const process of processes)
     for (const key of keysOf(process)) if (rootOf(key) !== rootOf(process)) parents.set(rootOf(process), rootOf(key))
-  return [...groupedBy(processes, rootOf).values()]
+  return [...groupBy(processes, rootOf).values()]
 }
 
 type Sets = readonly (readonly Configured[])[]

@@ -1,5 +1,5 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { cut } from "../../../support/text.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { truncateLine } from "../../../support/text.ts"
 import { type ConfiguredTopic, cleanerDefaults, type Setting } from "../files/setting.ts"
 import { labelsOf } from "../kinds.ts"
 import { canExist, type DowntimeLimit, internalTopicsOf, type Layout, type Topic } from "../layout.ts"
@@ -22,7 +22,7 @@ function valueIn(setting: Setting | undefined, field: Field, findings: Findings,
   const { name, value } = setting
   const { standard, valid, expected } = fields[field]
   if (!valid.test(value)) {
-    findings.note(setting, `${name}: expected ${expected}, found ${cut(value, 80)}. The default is assumed`)
+    findings.note(setting, `${name}: expected ${expected}, found ${truncateLine(value, 80)}. The default is assumed`)
     return undefined
   }
   if (value !== standard || !(topic || setting.suppliedBy))
@@ -52,7 +52,7 @@ export function downtimeLimitsOf(
   const replicated = [...new Set([...compacted, ...internal])].filter(
     (topic) => topic.replicationFactor > 1 && canExist(layout, topic),
   )
-  return [...groupedBy(replicated, (topic) => Math.min(...retentionsOf(topic).map(Number)))]
+  return [...groupBy(replicated, (topic) => Math.min(...retentionsOf(topic).map(Number)))]
     .map(([ms, topics]) => ({
       ms,
       topics: labelsOf(topics),

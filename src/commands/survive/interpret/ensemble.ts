@@ -1,6 +1,6 @@
 import { upTo } from "../../../model/up-to.ts"
-import { list } from "../../../support/nearest.ts"
-import { counted } from "../../../support/text.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { formatCount } from "../../../support/text.ts"
 import { type Metadata, modelledMost } from "../cluster.ts"
 import { zooKeeperDefects } from "../defects.ts"
 import { mistakeAt } from "../files/mistake.ts"
@@ -51,7 +51,8 @@ export function ensembleFrom(parts: Parts, brokers: readonly HasSettings[], find
     })
     .map(numberIn)
   const elsewhere = listed.length - count - down.length
-  if (elsewhere > 0 && !first.isAlone) findings.assume(`${counted(elsewhere, "ZooKeeper server")} running elsewhere`)
+  if (elsewhere > 0 && !first.isAlone)
+    findings.assume(`${formatCount(elsewhere, "ZooKeeper server")} running elsewhere`)
   const ephemeral = own.find((one) => one.ephemeral !== undefined)?.ephemeral
   if (ephemeral !== undefined) findings.take({ ...ephemeral, name: "storage", value: "" }, "ephemeral")
   noteOpenVoters(own, findings)
@@ -133,7 +134,7 @@ function noteChoice(
   const cause =
     hosts.length === 0
       ? "the files do not show which ZooKeeper the brokers use"
-      : `found no ZooKeeper server at ${list(hosts, 3)}, which zookeeper.connect names`
+      : `found no ZooKeeper server at ${joinTruncated(hosts, 3)}, which zookeeper.connect names`
   const place = brokers.map((one) => settingOf(one, "zookeeper.connect")).find(Boolean) ?? chosen
   findings.note(
     place,
@@ -146,10 +147,10 @@ function noteChoice(
 function noteUnlisted(listed: readonly Setting[], own: readonly Configured[], findings: Findings): void {
   const numbers = new Set<number | undefined>(listed.map(numberIn))
   const beyond = own.filter((one) => serverIds(one).some((id) => !numbers.has(id)))
-  const names = list([...new Set((beyond.length > 0 ? beyond : own).map(({ name }) => name))], 8)
+  const names = joinTruncated([...new Set((beyond.length > 0 ? beyond : own).map(({ name }) => name))], 8)
   findings.note(
     listed[0],
-    `the list has ${counted(listed.length, "ZooKeeper server")}, but more run: see ${names}. The table is for the list; if they all vote, add --zookeeper N`,
+    `the list has ${formatCount(listed.length, "ZooKeeper server")}, but more run: see ${names}. The table is for the list; if they all vote, add --zookeeper N`,
     "voters",
   )
 }
@@ -189,7 +190,7 @@ function withVotes(listed: readonly Setting[], own: readonly Configured[], findi
   if (listed.length > voters.length)
     findings.note(
       first,
-      `${counted(listed.length - voters.length, "ZooKeeper observer")} ignored, because observers do not vote`,
+      `${formatCount(listed.length - voters.length, "ZooKeeper observer")} ignored, because observers do not vote`,
     )
   if (voters.some((voter) => observers.includes(numberIn(voter))))
     findings.note(

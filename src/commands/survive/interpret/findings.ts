@@ -1,4 +1,4 @@
-import { printable } from "../../../support/printable.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { Gap, Note, Place, Setting } from "../files/setting.ts"
 
 /** A setting that was taken from a file. */
@@ -42,7 +42,7 @@ export class Findings {
   }
 
   guess(gap: Gap, says: string): void {
-    this.guesses.set(printable(says), gap)
+    this.guesses.set(escapeControlCharacters(says), gap)
   }
 
   get taken(): readonly Taken[] {
@@ -62,13 +62,13 @@ export class Findings {
     setting = written ?? name,
     topic?: string,
   ): void {
-    const shown = printable(suppliedBy === undefined ? value : `${value}, the default of ${suppliedBy}`)
+    const shown = escapeControlCharacters(suppliedBy === undefined ? value : `${value}, the default of ${suppliedBy}`)
     this.#taken.set(`${file}:${line} ${setting}`, {
-      setting: printable(setting),
+      setting: escapeControlCharacters(setting),
       value: shown,
-      file: printable(file),
+      file: escapeControlCharacters(file),
       line,
-      ...(topic !== undefined && { topic: printable(topic) }),
+      ...(topic !== undefined && { topic: escapeControlCharacters(topic) }),
     })
   }
 
@@ -78,7 +78,7 @@ export class Findings {
   }
 
   assume(says: string): void {
-    this.#assumed.add(printable(says))
+    this.#assumed.add(escapeControlCharacters(says))
   }
 
   note(place: Place | undefined, says: string, gap?: Gap): void {

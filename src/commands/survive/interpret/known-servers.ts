@@ -1,4 +1,4 @@
-import { list } from "../../../support/nearest.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import type { Configured } from "../files/setting.ts"
 import { type Address, addressIn, resolverFor, serverLines, zooKeeperOf } from "./addresses.ts"
 import type { Ensemble } from "./ensemble.ts"
@@ -37,7 +37,7 @@ export function unknownSeatsOf(
     return undefined
   findings.note(
     settingOf(broker, "zookeeper.connect"),
-    `zookeeper.connect omits ZooKeeper server ${list(unknown.map(({ id }) => String(id)))}. A broker connects only to the servers that it names`,
+    `zookeeper.connect omits ZooKeeper server ${joinTruncated(unknown.map(({ id }) => String(id)))}. A broker connects only to the servers that it names`,
   )
   return unknown.flatMap(({ seat }) => seat ?? [])
 }

@@ -1,6 +1,6 @@
 import { upTo } from "../../../model/up-to.ts"
-import { list } from "../../../support/nearest.ts"
-import { counted } from "../../../support/text.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { formatCount } from "../../../support/text.ts"
 import { mistakeAt } from "../files/mistake.ts"
 import type { Configured, Place, Setting } from "../files/setting.ts"
 import { votersIn } from "./addresses.ts"
@@ -104,7 +104,7 @@ export function nodesOf(parts: Parts, findings: Findings): readonly KafkaNode[] 
 }
 
 function noteUnknown(place: Place, ids: readonly number[], areAll: boolean, findings: Findings): void {
-  const names = list(ids.map(String), 8)
+  const names = joinTruncated(ids.map(String), 8)
   if (areAll)
     throw mistakeAt(
       place,
@@ -112,7 +112,7 @@ function noteUnknown(place: Place, ids: readonly number[], areAll: boolean, find
     )
   findings.note(
     place,
-    `the tool's output has ${counted(ids.length, "broker")} that no file describes (${names}). They are counted`,
+    `the tool's output has ${formatCount(ids.length, "broker")} that no file describes (${names}). They are counted`,
   )
 }
 

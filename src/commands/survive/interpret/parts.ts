@@ -1,6 +1,6 @@
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { list, suggestion } from "../../../support/nearest.ts"
+import { formatSuggestion, joinTruncated } from "../../../support/nearest.ts"
 import { mistakeAt } from "../files/mistake.ts"
 import type { Configured, ConfiguredTopic, Described, Observed, Place, Setting, Unused } from "../files/setting.ts"
 import { clustersOf, type Processes } from "./clusters.ts"
@@ -66,14 +66,14 @@ export function partsOf(
     if (creator !== undefined && all.length > 1) return all.find(({ kafka }) => kafka.includes(creator))
     const [only, other] = clusters.length === 1 ? clusters : fitting
     if (only !== undefined && other === undefined) return only
-    const names = list(clusters.map(({ name }) => name))
+    const names = joinTruncated(clusters.map(({ name }) => name))
     throw mistakeAt(
       place,
       `expected one cluster for this, found ${clusters.length}; choose it with --cluster: ${names}`,
     )
   }
   const owners = new Map(shown.map((part) => [part, ownerOf(part)]))
-  const topicsOf = groupedBy(topics, (topic) =>
+  const topicsOf = groupBy(topics, (topic) =>
     topic.cluster === undefined
       ? owners.get(topic)
       : (all.find(({ label }) => label === topic.cluster) ??
@@ -126,6 +126,6 @@ function chosen(clusters: readonly Named[], wanted: string): Named {
   const names = clusters.map(({ name }) => name).filter((name) => name !== "")
   throw new QuorateError(
     "USAGE",
-    `--cluster: expected the name of a cluster in the input, found ${wanted}${suggestion(wanted, names)}`,
+    `--cluster: expected the name of a cluster in the input, found ${wanted}${formatSuggestion(wanted, names)}`,
   )
 }

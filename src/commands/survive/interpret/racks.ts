@@ -1,6 +1,6 @@
 import { upTo } from "../../../model/up-to.ts"
-import { list } from "../../../support/nearest.ts"
-import { printable } from "../../../support/printable.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { Setting } from "../files/setting.ts"
 import { kindNames, mainKindOf, nameOf, type Server } from "../layout.ts"
 import type { Findings } from "./findings.ts"
@@ -18,7 +18,7 @@ export function inRacks(
 ): readonly Server[] {
   const { racks } = given
   const own = ({ rack }: Server): string | undefined =>
-    racks === undefined && rack !== undefined ? printable(rack) : undefined
+    racks === undefined && rack !== undefined ? escapeControlCharacters(rack) : undefined
   const main = mainKindOf({ servers })
   const placed = servers.filter(
     ({ kind, isDown, mistake }) => kind === main && (racks !== undefined || !isDown || mistake),
@@ -28,7 +28,7 @@ export function inRacks(
   const without = placed.filter((broker) => own(broker) === undefined)
   if (names.length === 0 || (without.length > 0 && racks === undefined && given.brokers === undefined)) {
     if (setting !== undefined)
-      findings.note(setting, `racks are ignored, because no rack is set for ${list(without.map(nameOf), 3)}`)
+      findings.note(setting, `racks are ignored, because no rack is set for ${joinTruncated(without.map(nameOf), 3)}`)
     return servers.map((server) => ({ ...server, rack: undefined }))
   }
   if (racks === undefined && setting !== undefined) findings.take(setting, String(names.length), "racks")

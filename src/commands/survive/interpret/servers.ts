@@ -1,5 +1,5 @@
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import { list } from "../../../support/nearest.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import { type Metadata, modelledMost } from "../cluster.ts"
 import type { Place } from "../files/setting.ts"
 import { hasQuorum, type Server } from "../layout.ts"
@@ -185,7 +185,9 @@ function downIn(nodes: readonly KafkaNode[], parts: Parts, findings: Findings): 
   const assume = (ids: Iterable<number>, why: string): void => {
     const silent = [...ids].filter((id) => !up.has(id) && !down.has(id)).sort((a, b) => a - b)
     if (silent.length > 0)
-      findings.assume(`${silent.length === 1 ? "broker" : "brokers"} ${list(silent.map(String), 8)} down (${why})`)
+      findings.assume(
+        `${silent.length === 1 ? "broker" : "brokers"} ${joinTruncated(silent.map(String), 8)} down (${why})`,
+      )
     for (const id of silent) down.add(id)
   }
   assume(replicaIds(topics), "in no ISR with a leader")

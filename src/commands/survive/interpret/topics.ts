@@ -1,10 +1,10 @@
 import { isUncleanByDefault, type ReleaseProfiles } from "../../../driver/release.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
-import { cached, groupedBy } from "../../../support/collections.ts"
+import { cached, groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { list } from "../../../support/nearest.ts"
-import { printable } from "../../../support/printable.ts"
-import { counted } from "../../../support/text.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
+import { formatCount } from "../../../support/text.ts"
 import { modelledMost } from "../cluster.ts"
 import type { ConfiguredTopic, Setting } from "../files/setting.ts"
 import { labelsOf } from "../kinds.ts"
@@ -95,7 +95,7 @@ export function topicsOf(
       topic.file === undefined ? undefined : findings.lean(["topic settings"], { best: 1, worst: allCopies })
     const minimum = options.minInsyncReplicas ?? own(topic.minInsyncReplicas, countOf) ?? hidden ?? standard.minimum()
     return {
-      name: name === null ? null : printable(name),
+      name: name === null ? null : escapeControlCharacters(name),
       replicationFactor,
       minInsyncReplicas: minimum === allCopies ? replicationFactor : minimum,
       uncleanElection: options.uncleanElection ?? own(topic.uncleanElection, switchOf) ?? standard.unclean(),
@@ -164,7 +164,7 @@ interface Standards {
 
 /** What several files say of one topic. A running cluster knows better than a resource. */
 export function merged(topics: readonly ConfiguredTopic[]): ReadonlyMap<string, ConfiguredTopic> {
-  const entries = [...groupedBy(topics, ({ name }) => name)].map(([name, same]) => {
+  const entries = [...groupBy(topics, ({ name }) => name)].map(([name, same]) => {
     const shownLast = same.toSorted((a, b) => Number(a.partitions !== undefined) - Number(b.partitions !== undefined))
     const fields = shownLast.flatMap((one) => Object.entries(one).filter(([, value]) => value !== undefined))
     return [name, { ...same[0], ...Object.fromEntries(fields) }] as const
@@ -184,7 +184,7 @@ function noteOptions(topics: readonly ConfiguredTopic[], given: Given, findings:
   const { replicationFactor, minInsyncReplicas, uncleanElection } = given
   const note = (option: string, what: string, isReplaced: (topic: ConfiguredTopic) => boolean): void => {
     const count = topics.filter((topic) => topic.name !== transactionsName && isReplaced(topic)).length
-    if (count > 0) findings.note(undefined, `${option} replaces ${what} of ${counted(count, "topic")}`)
+    if (count > 0) findings.note(undefined, `${option} replaces ${what} of ${formatCount(count, "topic")}`)
   }
   if (replicationFactor !== undefined)
     note(`--replication ${replicationFactor}`, "the replication factor and assignment", (topic) => {
@@ -198,7 +198,7 @@ function noteOptions(topics: readonly ConfiguredTopic[], given: Given, findings:
   if (uncleanElection !== undefined) note("--unclean", "the setting", (topic) => topic.uncleanElection !== undefined)
 }
 
-const namesOf = (topics: readonly Topic[]): string => list(labelsOf(topics), 3)
+const namesOf = (topics: readonly Topic[]): string => joinTruncated(labelsOf(topics), 3)
 
 /** Leaves out the topics with more replicas than the model has. If Kafka's own are among them, or all others, nothing can be said. */
 function withinModel(

@@ -1,6 +1,6 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { list } from "../../../support/nearest.ts"
-import { printable } from "../../../support/printable.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
 import type { Gap } from "../files/setting.ts"
 import { type Described, isUsed, placeText, type Unused } from "../files/setting.ts"
 import { isEnsemble, type Layout, votersOf } from "../layout.ts"
@@ -57,7 +57,7 @@ export function understand(described: readonly Described[], given: Given): reado
     const whole = index === 0 ? [...described, { unused }] : []
     const notes = [...findings.notes, ...whole.flatMap((one: Described) => one.notes ?? [])]
     return {
-      name: printable(parts.name),
+      name: escapeControlCharacters(parts.name),
       layout,
       release: isEnsemble(layout) ? zooKeeperReleaseOf(parts) : releaseOf(parts, given)?.replace(/\.x$/i, ""),
       // Without files, the options describe a cluster that has the defaults.
@@ -70,7 +70,12 @@ export function understand(described: readonly Described[], given: Given): reado
         notes: noteTexts(notes),
         unused: whole
           .flatMap((one) => one.unused ?? [])
-          .map(({ kind, name, file, line }) => ({ kind, name: printable(name), file: printable(file), line })),
+          .map(({ kind, name, file, line }) => ({
+            kind,
+            name: escapeControlCharacters(name),
+            file: escapeControlCharacters(file),
+            line,
+          })),
       },
     }
   })
@@ -90,7 +95,7 @@ function layoutOf(parts: Parts, given: Given, hasFiles: boolean, findings: Findi
 }
 
 function doubtsIn({ notes, guesses }: Findings, described: readonly Described[], given: Given): readonly Doubt[] {
-  const noted = groupedBy([...notes, ...described.flatMap((one) => one.notes ?? [])], ({ gap }) => gap)
+  const noted = groupBy([...notes, ...described.flatMap((one) => one.notes ?? [])], ({ gap }) => gap)
   const all = [
     ...[...noted].flatMap(([gap, same]) => (gap === undefined ? [] : noteTexts(same).map((says) => ({ gap, says })))),
     ...[...guesses].map(([says, gap]) => ({ gap, says })),
@@ -109,9 +114,9 @@ const unknownVoter = (described: readonly Described[], servers: Layout["servers"
 
 /** Notes with the same text become one, with the place of the first. */
 const noteTexts = (notes: Readonly<Findings["notes"]>): readonly string[] =>
-  [...groupedBy(notes, ({ says }) => says)].map(([says, same]) => {
+  [...groupBy(notes, ({ says }) => says)].map(([says, same]) => {
     const places = [...new Set(same.flatMap((one) => ("file" in one ? placeText(one) : [])))]
-    return printable(places.length === 0 ? says : `${list(places, 1)}: ${says}`)
+    return escapeControlCharacters(places.length === 0 ? says : `${joinTruncated(places, 1)}: ${says}`)
   })
 
 const ignoredIn = ({ kafka, ensembles }: Parts): readonly string[] => [
@@ -119,6 +124,6 @@ const ignoredIn = ({ kafka, ensembles }: Parts): readonly string[] => [
     [...kafka, ...ensembles.flat()]
       .flatMap(({ settings }) => settings)
       .filter(({ name, suppliedBy }) => !isUsed(name) && suppliedBy === undefined)
-      .map(({ written, name }) => printable(written ?? name)),
+      .map(({ written, name }) => escapeControlCharacters(written ?? name)),
   ),
 ]

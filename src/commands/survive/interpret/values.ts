@@ -1,4 +1,4 @@
-import { cut } from "../../../support/text.ts"
+import { truncateLine } from "../../../support/text.ts"
 import { mistakeAt } from "../files/mistake.ts"
 import type { Configured, Setting } from "../files/setting.ts"
 
@@ -15,7 +15,10 @@ export const itemsOf = (text = ""): readonly string[] => text.split(/[\s,]+/).fi
 
 /** The error for an invalid setting. */
 export const mistakeIn = (setting: Setting, expected: string): Error =>
-  mistakeAt(setting, `${setting.written ?? setting.name}: expected ${expected}, found ${cut(setting.value, 80)}`)
+  mistakeAt(
+    setting,
+    `${setting.written ?? setting.name}: expected ${expected}, found ${truncateLine(setting.value, 80)}`,
+  )
 
 /** A positive whole number. */
 export function countOf(setting: Setting): number {

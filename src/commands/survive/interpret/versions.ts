@@ -1,6 +1,6 @@
 import type { ReleaseProfiles } from "../../../driver/release.ts"
 import { findReleaseProfile } from "../../../driver/release.ts"
-import { releaseNamed } from "../../../formats/spec/release-names.ts"
+import { parseReleaseName } from "../../../formats/spec/release-names.ts"
 import { compareVersions } from "../../../formats/spec/versions.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { Metadata } from "../cluster.ts"
@@ -18,7 +18,7 @@ const kafkaOf = ({ kafka, release }: Parts): readonly Versioned[] => (release ? 
 
 /** The release of Kafka. During an upgrade there are two, and the old one has more of the bugs. */
 export const releaseOf = (parts: Parts, given: Given): string | undefined =>
-  releaseNamed(given.kafka ?? "")?.version ?? versionsOf(kafkaOf(parts))[0]?.value
+  parseReleaseName(given.kafka ?? "")?.version ?? versionsOf(kafkaOf(parts))[0]?.value
 
 /** The oldest release of ZooKeeper that a server runs. */
 export const zooKeeperReleaseOf = ({ ensembles }: Parts): string | undefined => versionsOf(ensembles.flat())[0]?.value

@@ -1,5 +1,5 @@
-import { list } from "../../../support/nearest.ts"
-import { counted } from "../../../support/text.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
+import { formatCount } from "../../../support/text.ts"
 import { controllersOf, votersIn } from "./addresses.ts"
 import type { Findings } from "./findings.ts"
 import { freeIds, type KafkaNode, nodeLike } from "./nodes.ts"
@@ -29,7 +29,7 @@ export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: 
   if (idle[0] !== undefined)
     findings.note(
       settingOf(idle[0], "process.roles"),
-      `${counted(idle.length, "controller")} not among the voters (${list(
+      `${formatCount(idle.length, "controller")} not among the voters (${joinTruncated(
         idle.map(({ id }) => String(id)),
         8,
       )})`,
@@ -42,7 +42,7 @@ export function withVoters(nodes: readonly KafkaNode[], parts: Parts, findings: 
     parts.observed.every(({ role }) => role !== "broker") && parts.topics.length + parts.kafka.length === 0
   const isBroker = known.length > 0 ? known.every((one) => one.isBroker) : isOnlyQuorum && nodes.length < 3
   if (missing.length > 0 && (known.length > 0 || parts.observed.some(({ role }) => role === "controller"))) {
-    const which = `${missing.length === 1 ? "controller" : "controllers"} ${list(missing.map(String), 8)}`
+    const which = `${missing.length === 1 ? "controller" : "controllers"} ${joinTruncated(missing.map(String), 8)}`
     findings.assume(`${which} ${isBroker ? "on brokers" : "on dedicated nodes"}`)
   }
   return [
@@ -95,7 +95,7 @@ function voterIds(nodes: readonly KafkaNode[], { observed, kafka }: Parts, findi
   const place = described[0] && settingOf(described[0], "process.roles")
   if (isWhole && place !== undefined) findings.count(place, "controllers", count)
   const where = described.length === 0 ? " on dedicated nodes" : ""
-  if (!isWhole || count > described.length) findings.assume(counted(count, "controller") + where)
+  if (!isWhole || count > described.length) findings.assume(formatCount(count, "controller") + where)
   if (!isWhole && addresses < 2) findings.guess("voters", `the input does not list the voters. ${toListVoters}`)
   const ids = described.map(({ id }) => id)
   return [

@@ -2,7 +2,7 @@ import type { ClusterDriver, DriverState, StepHistory } from "../../../driver/dr
 import { settle } from "../../../driver/settle.ts"
 import type { ActionKind, EnabledStep, Model, Step, Summary } from "../../../engine/index.ts"
 import { take } from "../../../engine/walk.ts"
-import { type DrawnArrow, together } from "../../../formats/picture/arrows.ts"
+import { type DrawnArrow, mergeArrows } from "../../../formats/picture/arrows.ts"
 import { drawStep } from "../../../formats/picture/picture.ts"
 import { withValue } from "../../../formats/spec/profiled-config.ts"
 import { isUp } from "../../../model/broker/liveness.ts"
@@ -121,7 +121,7 @@ export function sceneOf<S extends object>(
     kind: steps[0]?.kind ?? "protocol",
     before: summary(before),
     after: summary(after),
-    arrows: together(major.flatMap(({ arrows }) => arrows)),
+    arrows: mergeArrows(major.flatMap(({ arrows }) => arrows)),
     happened: major.map(({ says }) => says),
   }
 }

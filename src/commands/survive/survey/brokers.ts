@@ -1,5 +1,5 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { list } from "../../../support/nearest.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { addressesOf } from "../../../wire/kafka/addresses.ts"
 import type { Greeting } from "../../../wire/kafka/bootstrap.ts"
@@ -84,9 +84,9 @@ export async function settingsOfBrokers(
 function noteUnread(visit: Visit, unread: Running, reasons: ReadonlyMap<number, string>, hasOthers: boolean): void {
   const notAsked = "not in the URL; add the address, or pass --allow-advertised"
   const assumed = hasOthers ? "Another broker's settings are assumed" : "Defaults are assumed"
-  for (const [why, brokers] of groupedBy(unread, ({ nodeId }) => reasons.get(nodeId) ?? notAsked)) {
+  for (const [why, brokers] of groupBy(unread, ({ nodeId }) => reasons.get(nodeId) ?? notAsked)) {
     const ids = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b)
-    const names = `${ids.length === 1 ? "broker" : "brokers"} ${list(ids.map(String), 8)}`
+    const names = `${ids.length === 1 ? "broker" : "brokers"} ${joinTruncated(ids.map(String), 8)}`
     visit.note(`the settings of ${names} were not read (${why}). ${assumed}`, hasOthers ? undefined : "unset")
   }
 }

@@ -1,5 +1,5 @@
-import { groupedBy } from "../../../support/collections.ts"
-import { list } from "../../../support/nearest.ts"
+import { groupBy } from "../../../support/collections.ts"
+import { joinTruncated } from "../../../support/nearest.ts"
 import type { Answers, PartitionMetadata } from "../../../wire/kafka/messages.ts"
 import {
   type ConfiguredTopic,
@@ -28,7 +28,7 @@ export async function topicsOf(visit: Visit, listed: readonly Listed[], needsMin
   const sound = sorted.filter(isSound)
   const broken = sorted.filter((topic) => !isSound(topic))
   if (broken.length > 0)
-    visit.note(`the cluster returned no valid partitions for ${list(namesOf(broken), 3)}`, "unseen")
+    visit.note(`the cluster returned no valid partitions for ${joinTruncated(namesOf(broken), 3)}`, "unseen")
   const configs = await configsOf(connection, "topic", namesOf(sound), topicSettings)
   noteUnread(visit, configs, needsMinimum)
   const detailed = await withEligibleLeaders(visit, sound)
@@ -76,9 +76,9 @@ const isSound = ({ errorCode, partitions }: Listed): boolean =>
 
 function noteUnread(visit: Visit, configs: ReadonlyMap<string, readonly Config[] | string>, isDoubt: boolean): void {
   const unread = [...configs].flatMap(([name, why]) => (typeof why === "string" ? { name, why } : []))
-  for (const [why, topics] of groupedBy(unread, (one) => one.why)) {
+  for (const [why, topics] of groupBy(unread, (one) => one.why)) {
     const names = topics.map(({ name }) => name)
-    const says = `the settings of ${list(names, 3)} could not be read (${why})`
+    const says = `the settings of ${joinTruncated(names, 3)} could not be read (${why})`
     if (isDoubt) visit.note(`${says}. The defaults are assumed; --min-isr N sets min.insync.replicas`, "topic settings")
     else visit.note(says)
   }

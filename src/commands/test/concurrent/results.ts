@@ -2,9 +2,9 @@ import { judgeHistory } from "../../../oracle/history/judge-history.ts"
 import { historyOf } from "../../../oracle/history/read/history.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "../../../oracle/history/report.ts"
 import { printable } from "../../../oracle/strict/core/text.ts"
-import { groupedBy } from "../../../support/collections.ts"
+import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import { ownPrefix } from "../options.ts"
 import type { Divergence, FeatureResult } from "../report.ts"
 import { type Line, type Operation, operationsOf } from "./operations.ts"
@@ -46,7 +46,7 @@ export function resultsOf(
   const { violation, others = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
   const violations = violation === undefined ? [] : [violation, ...others]
   const found = [...violations.flatMap((one) => foundIn(one, properties)), ...outageIn(course)]
-  const byRule = groupedBy(found, ({ rule }) => rule.name)
+  const byRule = groupBy(found, ({ rule }) => rule.name)
 
   let checkedLines = parsed.length
   if (undecided !== undefined) checkedLines = 0
@@ -132,11 +132,11 @@ function outageIn({ outage }: Course): readonly Found[] {
 function tooLittleIn(operations: readonly Operation[], properties: LiveProperties): string | undefined {
   const { writes, reads } = properties.progress(operations)
   if (Math.min(writes, reads) >= fewest) return undefined
-  const errors = groupedBy(
+  const errors = groupBy(
     operations.flatMap(({ answer }) => answer.error ?? []),
     (error) => error,
   )
   const [usual] = [...errors.values()].toSorted((a, b) => b.length - a.length)
-  const done = `only ${counted(writes, "write")} and ${counted(reads, "read")} succeeded`
+  const done = `only ${formatCount(writes, "write")} and ${formatCount(reads, "read")} succeeded`
   return usual === undefined ? done : `${done}. The most frequent error was ${usual[0]}`
 }

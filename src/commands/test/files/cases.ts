@@ -1,8 +1,8 @@
 import { stringify } from "yaml"
 import * as z from "zod"
 import { readText } from "../../../support/file.ts"
-import { printable } from "../../../support/printable.ts"
-import { refusal } from "../../../support/problem.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
+import { inputError } from "../../../support/problem.ts"
 import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText, type SpecDocument } from "../../../support/yaml/document.ts"
 import type { LiveSystem } from "../catalog.ts"
@@ -47,7 +47,8 @@ function caseLines(
 }
 
 /** YAML forbids a few more characters than a terminal obeys. */
-const comment = (text: string): string => printable(text).replaceAll(/[\p{Cs}\ufeff\ufffe\uffff]/gu, "\ufffd")
+const comment = (text: string): string =>
+  escapeControlCharacters(text).replaceAll(/[\p{Cs}\ufeff\ufffe\uffff]/gu, "\ufffd")
 
 /** Reads the cases that `--save` wrote, or the output of `--json`. A divergence of concurrent clients has no calls, and is left out. */
 export function readCases(file: string, system: LiveSystem): readonly SavedCase[] {
@@ -59,14 +60,14 @@ export function readCases(file: string, system: LiveSystem): readonly SavedCase[
   })
   if (cases.length > 0) return cases
   const says = "expected a divergence with calls, found none. So there is nothing to replay"
-  throw refusal("BAD_SPEC", file, [{ ...document.place(["divergences"], "key"), says }])
+  throw inputError("BAD_SPEC", file, [{ ...document.place(["divergences"], "key"), says }])
 }
 
 /** The ids of the divergences in saved cases or in a report. */
 export function idsIn(document: SpecDocument, system: LiveSystem): readonly string[] {
   if (partAt(document.data, ["divergences"]) === undefined) {
     const says = "expected the cases of quorate test --save, or the output of quorate test --json, found no divergences"
-    throw refusal("BAD_SPEC", document.file, [{ line: 1, column: 1, says }])
+    throw inputError("BAD_SPEC", document.file, [{ line: 1, column: 1, says }])
   }
   const ofUrl = z.string().refine((given) => given === system, `${system}, as in the URL`)
   checkDocument(document, z.object({ format: z.literal(format).optional(), system: ofUrl }))

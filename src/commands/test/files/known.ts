@@ -1,5 +1,5 @@
 import { readText } from "../../../support/file.ts"
-import { refusal } from "../../../support/problem.ts"
+import { inputError } from "../../../support/problem.ts"
 import { parseText } from "../../../support/yaml/document.ts"
 import type { LiveSystem } from "../catalog.ts"
 import { bytesMax, idsIn } from "./cases.ts"
@@ -22,6 +22,6 @@ export function readKnown(file: string, system: LiveSystem): readonly string[] {
     if (says !== undefined) problems.push({ ...place, says })
     if (problems.length === mostMistakes) break
   }
-  if (problems.length > 0) throw refusal("BAD_SPEC", file, problems)
+  if (problems.length > 0) throw inputError("BAD_SPEC", file, problems)
   return entries.map(({ id }) => id)
 }

@@ -1,15 +1,15 @@
 import * as z from "zod"
 import { callsOf } from "../../../oracle/strict/core/cases.ts"
 import { type Call, type Command, commandsOf } from "../../../oracle/strict/core/feature.ts"
-import { nearest } from "../../../support/nearest.ts"
-import { cut } from "../../../support/text.ts"
+import { findNearest } from "../../../support/nearest.ts"
+import { truncateLine } from "../../../support/text.ts"
 import { type LiveSystem, models, ruleIn, rulesOf } from "../catalog.ts"
 import type { SavedCase } from "../options.ts"
 
 /** What a message says of a name that is not among the valid ones. */
 function unknownName(name: string, valid: readonly string[], otherwise: string): string {
-  const meant = nearest(cut(name, 100), valid)
-  return `found ${cut(name, 100) || "nothing"}; ${meant === undefined ? otherwise : `did you mean ${meant}?`}`
+  const meant = findNearest(truncateLine(name, 100), valid)
+  return `found ${truncateLine(name, 100) || "nothing"}; ${meant === undefined ? otherwise : `did you mean ${meant}?`}`
 }
 
 /** What is wrong with the id of a divergence, if anything is. */
@@ -66,7 +66,7 @@ function mistakesInCall(
       (key) => [key, `expected an argument of ${call.command}, ${unknownName(key, keys, drawAgain)}`] as const,
     ),
     ...wrong.map((key) => {
-      const found = cut(String(call[key] ?? "none"), 100)
+      const found = truncateLine(String(call[key] ?? "none"), 100)
       return [key, `expected a value that ${call.command} takes, found ${found}; ${drawAgain}`] as const
     }),
   ]

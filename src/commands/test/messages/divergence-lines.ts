@@ -1,4 +1,4 @@
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import type { Divergence, Line, TestReport } from "../report.ts"
 import { type Look, paragraph } from "./look.ts"
 import { failsTest, kindText, rateText, titles } from "./sentences.ts"
@@ -40,7 +40,7 @@ function requestLines(lines: readonly Line[], look: Look): readonly string[] {
     return paragraph(`${requestText(line)}${answer}`, look, `${String(number).padStart(5)}. `, " ".repeat(9))
   })
   return [
-    ...(hidden === 0 ? [] : [`       ${counted(hidden, "earlier request")}, which --verbose lists`]),
+    ...(hidden === 0 ? [] : [`       ${formatCount(hidden, "earlier request")}, which --verbose lists`]),
     ...shown.map((line) => line.replace(/\[\w+\u2800v\d+\]/, look.paint.faint).replaceAll(tie, " ")),
   ]
 }

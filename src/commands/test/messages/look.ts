@@ -1,5 +1,5 @@
-import { printable } from "../../../support/printable.ts"
-import { wrapped } from "../../../support/text.ts"
+import { escapeControlCharacters } from "../../../support/printable.ts"
+import { wrapText } from "../../../support/text.ts"
 
 /** How a report is printed. */
 export interface Look {
@@ -18,4 +18,4 @@ export const plainLook: Look = {
 
 /** Wraps a text that may come from a server. */
 export const paragraph = (text: string, { width }: Look, first: string, rest = first): readonly string[] =>
-  wrapped(printable(text), width, first, rest)
+  wrapText(escapeControlCharacters(text), width, first, rest)

@@ -1,5 +1,5 @@
 import type { Rule } from "../../../oracle/strict/core/rule.ts"
-import { counted, grouped, listed } from "../../../support/text.ts"
+import { formatCount, formatList, formatNumber } from "../../../support/text.ts"
 import type { TestOptions } from "../options.ts"
 import type { Divergence, FeatureResult, TestReport, VersionUse } from "../report.ts"
 
@@ -30,7 +30,7 @@ export function inOrder({ divergences }: TestReport): readonly Divergence[] {
 function brokenIn(divergences: readonly Divergence[]): readonly string[] {
   return (["guarantee", "convention"] as const).flatMap((kind) => {
     const fresh = divergences.filter(({ rule, isKnown }) => rule.kind === kind && !isKnown)
-    return fresh.length === 0 ? [] : [counted(new Set(fresh.map(({ rule }) => rule.name)).size, kind)]
+    return fresh.length === 0 ? [] : [formatCount(new Set(fresh.map(({ rule }) => rule.name)).size, kind)]
   })
 }
 
@@ -45,11 +45,11 @@ const limits = {
 
 /** What follows the verdict. */
 export function findingText({ url, verdict, divergences }: TestReport): string {
-  const broken = listed(brokenIn(divergences))
+  const broken = formatList(brokenIn(divergences))
   const known = knownIn(divergences)
   let found = broken
   if (!divergences.some(failsTest)) found = broken === "" ? "no rule" : `no guarantee and ${broken}`
-  const apart = known === 0 ? "" : ` apart from ${counted(known, "known divergence")}`
+  const apart = known === 0 ? "" : ` apart from ${formatCount(known, "known divergence")}`
   return `${url} violates ${found}${apart}${limits[verdict]}`
 }
 
@@ -61,10 +61,10 @@ export const sum = (counts: readonly number[]): number => counts.reduce((all, on
 export function effortText({ report, replay }: Tested): string {
   const { server, seed, runs, requests, seconds, features } = report
   const all = sum(features.map(({ rules }) => rules.length))
-  const work = replay === undefined ? `seed ${seed}, ${counted(runs, "run")}` : counted(runs, "saved case")
+  const work = replay === undefined ? `seed ${seed}, ${formatCount(runs, "run")}` : formatCount(runs, "saved case")
   const time = seconds < 10 ? seconds.toFixed(1) : Math.round(seconds)
   const checked = sum(features.map(checkedRules))
-  return `Checked ${checked} of ${all} rules on ${server}: ${work}, ${counted(requests, "request")}, ${time} s`
+  return `Checked ${checked} of ${all} rules on ${server}: ${work}, ${formatCount(requests, "request")}, ${time} s`
 }
 
 const isAsked = ({ features, replay }: Tested, { name }: FeatureResult): boolean =>
@@ -85,7 +85,7 @@ export function remarkOn({ name, status, reason }: FeatureResult, { divergences 
 /** `undefined` if the divergence showed every time. */
 export function rateText({ repeats, calls }: Divergence): string | undefined {
   if (calls === undefined || repeats === undefined || repeats.shown === repeats.tries) return undefined
-  return `Intermittent: ${repeats.shown} of ${counted(repeats.tries, "repeat")} reproduced it.`
+  return `Intermittent: ${repeats.shown} of ${formatCount(repeats.tries, "repeat")} reproduced it.`
 }
 
 const stops = {
@@ -124,7 +124,7 @@ function versionsText(versions: readonly VersionUse[]): string {
     .filter(({ numbers }) => numbers.length > 0)
   const used = offered - sum(unused.map(({ numbers }) => numbers.length))
   const names = unused.map(({ api, numbers }) => `${api} v${spans(numbers)}`).join(", ")
-  return `API versions: used ${grouped(used)} of the ${grouped(offered)} offered for ${counted(versions.length, "API")}.${names && ` Not used: ${names}`}`
+  return `API versions: used ${formatNumber(used)} of the ${formatNumber(offered)} offered for ${formatCount(versions.length, "API")}.${names && ` Not used: ${names}`}`
 }
 
 const unusedVersions = ({ offered: [first, last], used }: VersionUse): readonly number[] =>

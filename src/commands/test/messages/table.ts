@@ -1,5 +1,5 @@
-import { columns, widest } from "../../../support/columns.ts"
-import { grouped } from "../../../support/text.ts"
+import { alignColumns, widest } from "../../../support/columns.ts"
+import { formatNumber } from "../../../support/text.ts"
 import type { FeatureResult, RuleResult } from "../report.ts"
 import { type Look, paragraph } from "./look.ts"
 import { checkedRules, failsTest, remarkOn, shownFeatures, sum, type Tested } from "./sentences.ts"
@@ -21,7 +21,7 @@ export function featureRows(tested: Tested): readonly FeatureRow[] {
   return shownFeatures(tested).map((feature) => {
     const { name, status, rules } = feature
     const isBad = report.divergences.some((one) => one.feature === name && failsTest(one))
-    const checks = grouped(sum(rules.map((one) => one.checks)))
+    const checks = formatNumber(sum(rules.map((one) => one.checks)))
     return {
       feature,
       cells: [name, `${isBad ? "✗" : marks[status]} ${status}`, `${checkedRules(feature)} of ${rules.length}`, checks],
@@ -39,7 +39,7 @@ export function tableLines(tested: Tested, look: Look): readonly string[] {
   const rows = featureRows(tested)
   const cells = [featureHeads, ...rows.map((row) => row.cells)]
   const toRight = (text: string, column: 2 | 3): string => text.padStart(widest(cells.map((row) => row[column])))
-  const [head = "", ...lines] = columns(
+  const [head = "", ...lines] = alignColumns(
     cells.map(([name, result, rules, checks]) => [`  ${name}`, result, toRight(rules, 2), toRight(checks, 3)]),
   )
   const body = rows.flatMap(({ feature, remark, isBad }, at) => {
@@ -68,10 +68,10 @@ export function ruleLines(tested: Tested, { paint }: Look): readonly string[] {
   const rows = shownFeatures(tested).flatMap(({ name, rules }) => [
     ["", "", paint.strong(name)],
     ...rules.map((rule) => [
-      grouped(rule.checks),
-      rule.failures === 0 ? "" : grouped(rule.failures),
+      formatNumber(rule.checks),
+      rule.failures === 0 ? "" : formatNumber(rule.failures),
       `${ruleMark(rule)} ${rule.name}`,
     ]),
   ])
-  return columns([["  Checks", "Wrong", "Rule"].map(paint.faint), ...rows], { right: 2 })
+  return alignColumns([["  Checks", "Wrong", "Rule"].map(paint.faint), ...rows], { right: 2 })
 }

@@ -1,5 +1,5 @@
 import type { Feature } from "../../../oracle/strict/core/feature.ts"
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"
 import type { Server } from "../server.ts"
 import type { Campaign } from "./campaign.ts"
@@ -64,7 +64,7 @@ export function notesOn(
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
     ...[...tally.hindrances.values()].map(
-      ({ requests, reason }) => `Skipped ${counted(requests, "request")}: ${reason}`,
+      ({ requests, reason }) => `Skipped ${formatCount(requests, "request")}: ${reason}`,
     ),
     hindered.size > 0 && `So these cases did not run in full: ${[...hindered].join(", ")}`,
     skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,

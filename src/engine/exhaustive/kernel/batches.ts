@@ -1,4 +1,4 @@
-import type { Memory } from "./memory.ts"
+import type { PagedMemory } from "./memory.ts"
 import { batchesPerThread, type SharedKernel } from "./shared-kernel.ts"
 import { batchWords, blockStates } from "./sizes.ts"
 
@@ -32,7 +32,7 @@ const batchStep = 2 * blockStates
 const large = { from: 400_000, states: 4 * blockStates } as const
 
 /** Divides the states of a round into batches, which the threads take one after another. */
-export class Batches {
+export class RoundBatches {
   readonly address: number
   /** The first state of the round, and the states in a batch. */
   first = 0
@@ -43,7 +43,7 @@ export class Batches {
   readonly #words: Int32Array
   readonly #me: number
 
-  constructor(memory: Memory, { batches }: SharedKernel, me: number, threads: number) {
+  constructor(memory: PagedMemory, { batches }: SharedKernel, me: number, threads: number) {
     this.address = batches + batchWords * 4
     this.#words = memory.view(batches, (threads * batchesPerThread + 1) * batchWords)
     this.#me = me

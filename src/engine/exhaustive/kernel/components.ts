@@ -1,6 +1,6 @@
-import type { Values } from "../../memo/catalogue.ts"
-import type { Layout } from "../parts/row-layout.ts"
-import { Arena, type Memory } from "./memory.ts"
+import type { ComponentValues } from "../../memo/catalogue.ts"
+import type { RowLayout } from "../parts/row-layout.ts"
+import { Arena, type PagedMemory } from "./memory.ts"
 
 const componentWords = 4
 const hashesField = 3
@@ -13,17 +13,17 @@ interface Hashes {
 }
 
 /** Copies the layout of rows and the hashes of values to the kernel. assembly/rows.ts describes the records. */
-export class Components {
+export class KernelComponents {
   /** The address of the layout. */
   layout = 0
-  readonly #memory: Memory
+  readonly #memory: PagedMemory
   readonly #lasting: Arena
-  readonly #slots: readonly Values[]
+  readonly #slots: readonly ComponentValues[]
   readonly #hashes: Hashes[] = []
   readonly #arenas: [Arena, Arena]
   #components = 0
 
-  constructor(memory: Memory, lasting: Arena, slots: readonly Values[]) {
+  constructor(memory: PagedMemory, lasting: Arena, slots: readonly ComponentValues[]) {
     this.#memory = memory
     this.#lasting = lasting
     this.#slots = slots
@@ -31,7 +31,7 @@ export class Components {
   }
 
   /** Writes a layout with room for so many components. The one before stays valid, so that rows can be converted. */
-  setLayout({ used, word, shift, most, words }: Layout, capacity: number): void {
+  setLayout({ used, word, shift, most, words }: RowLayout, capacity: number): void {
     this.#arenas.reverse()
     const [arena] = this.#arenas
     arena.clear()
@@ -50,7 +50,7 @@ export class Components {
 
   /** Copies the hashes of the new values of a component. */
   addValues(slot: number): void {
-    const { list, low, high } = this.#slots[slot] as Values
+    const { list, low, high } = this.#slots[slot] as ComponentValues
     this.#hashes[slot] ??= { address: 0, count: 0, room: 0 }
     const hashes = this.#hashes[slot]
     if (list.length > hashes.room) {

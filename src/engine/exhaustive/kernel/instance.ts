@@ -9,7 +9,7 @@ export interface KernelMemory {
 }
 
 /** The functions that the kernel calls where its tables have no answer. Addresses count bytes. */
-export interface Host {
+export interface KernelHost {
   /** The address of the result of a bundle for the current row, or 0 where the memo has dropped its tables. */
   resolve(memo: number, bundle: number): number
   /** Zeroed memory that lasts as long as the tables of the memo. */
@@ -21,7 +21,7 @@ export interface Host {
 }
 
 /** The functions of the kernel. The files in `assembly/` describe them. */
-export interface Exports {
+export interface KernelExports {
   expand(space: number, states: number, first: number, end: number, from: number, to: number, ends: number): number
   judge(space: number, list: number, end: number): void
   listFresh(layout: number, from: number, to: number, list: number): number
@@ -53,7 +53,7 @@ export interface Exports {
 
 interface WebAssemblyApi {
   readonly Module: new (bytes: Uint8Array) => object
-  readonly Instance: new (module: object, imports: object) => { readonly exports: Exports }
+  readonly Instance: new (module: object, imports: object) => { readonly exports: KernelExports }
   readonly Memory: new (limits: { initial: number; maximum: number; shared: true }) => KernelMemory
 }
 
@@ -80,5 +80,5 @@ export function newKernelMemory(): KernelMemory | undefined {
   }
 }
 
-export const instantiate = (memory: KernelMemory, host: Host): Exports =>
+export const instantiate = (memory: KernelMemory, host: KernelHost): KernelExports =>
   new (api().Instance)(module(), { env: { memory }, host }).exports

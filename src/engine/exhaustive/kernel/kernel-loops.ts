@@ -1,22 +1,22 @@
 import { hasCapacity, withCapacity } from "../../memo/row-capacity.ts"
-import type { Loops, ThreadParts } from "../parts/loops.ts"
-import { judgeEnd } from "../parts/loops.ts"
-import { grownLayout, type Layout, pack, unpack } from "../parts/row-layout.ts"
+import type { SearchLoops, ThreadParts } from "../parts/loops.ts"
+import { checkDeadlock } from "../parts/loops.ts"
+import { growLayout, pack, type RowLayout, unpack } from "../parts/row-layout.ts"
 import { noState, workingThreads } from "../parts/shared-board.ts"
 import { successor } from "./batches.ts"
 import { Kernel } from "./kernel.ts"
-import { Memory } from "./memory.ts"
-import { Round, tally } from "./round.ts"
+import { PagedMemory } from "./memory.ts"
+import { KernelRound, tally } from "./round.ts"
 import type { SharedKernel } from "./shared-kernel.ts"
 import { pageBytes } from "./sizes.ts"
 import { StateTable } from "./state-table.ts"
 
 /** The loops of a search in WebAssembly. All threads share one table of states, which the first one can read and fill alone. */
-export class KernelLoops<S extends object> implements Loops {
+export class KernelLoops<S extends object> implements SearchLoops {
   readonly store: StateTable<S>
   readonly #parts: ThreadParts<S>
   readonly #kernel: Kernel<S>
-  readonly #round: Round<S>
+  readonly #round: KernelRound<S>
   /** Room for one successor and its tally, for `add`. */
   readonly #single: { readonly successor: number; readonly tally: number }
   /** Most of the memory that is taken before the first state is never touched. */
@@ -26,11 +26,11 @@ export class KernelLoops<S extends object> implements Loops {
   #endsOfRound: readonly number[] = []
 
   constructor(parts: ThreadParts<S>, shared: SharedKernel) {
-    const memory = new Memory(shared.memory)
+    const memory = new PagedMemory(shared.memory)
     this.#parts = parts
     this.#kernel = new Kernel(memory, parts.rowModel, parts.canon, parts.report)
     this.store = new StateTable(this.#kernel, shared)
-    this.#round = new Round(parts, shared, this.#kernel, this.store)
+    this.#round = new KernelRound(parts, shared, this.#kernel, this.store)
     this.#single = { successor: memory.take(2 * pageBytes), tally: this.#kernel.lasting.take(tally.actions + 1) }
     this.#bytesAtStart = memory.bytes()
   }
@@ -95,7 +95,7 @@ export class KernelLoops<S extends object> implements Loops {
     this.#endsOfRound = this.#round.endsBefore(this.#expanded)
     report.addToSum("ends", this.#endsOfRound.length)
     if (rowModel.deadlock !== undefined)
-      for (const state of this.#endsOfRound) judgeEnd(rowModel, report, this.#rowOf(state), state)
+      for (const state of this.#endsOfRound) checkDeadlock(rowModel, report, this.#rowOf(state), state)
     if (this.store.identity === "fingerprints") this.store.dropRows(this.#expanded)
   }
 
@@ -119,9 +119,9 @@ export class KernelLoops<S extends object> implements Loops {
   }
 
   /** The layout after `relayout`. */
-  nextLayout(): Layout {
+  nextLayout(): RowLayout {
     const old = this.store.layout
-    const layout = grownLayout(
+    const layout = growLayout(
       old,
       this.#parts.rowModel.catalogue.slots.map(({ list }) => list.length),
     )
@@ -161,7 +161,7 @@ export class KernelLoops<S extends object> implements Loops {
   }
 
   /** Whether the kernel's memory is enough for another round, even if all its successors are new. */
-  hasRoom(layout: Layout = this.store.layout): boolean {
+  hasRoom(layout: RowLayout = this.store.layout): boolean {
     const { threads, mailboxWords } = this.#parts.board
     return this.store.hasRoomFor(Math.ceil((2 * threads * mailboxWords) / (successor.words + layout.words)), layout)
   }

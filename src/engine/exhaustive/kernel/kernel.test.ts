@@ -9,9 +9,9 @@ import { isThorough, runs, some } from "../../../../test/thorough.ts"
 import { exhaustive } from "../exhaustive.ts"
 import { MailboxLoops } from "../mailbox-loops.ts"
 import type { ExhaustiveOptions } from "../options.ts"
-import { Components } from "./components.ts"
+import { KernelComponents } from "./components.ts"
 import { KernelLoops } from "./kernel-loops.ts"
-import { Memory } from "./memory.ts"
+import { PagedMemory } from "./memory.ts"
 
 const helpers = startHelpers(1)
 afterAll(() => helpers.end())
@@ -81,8 +81,8 @@ describe("the kernel gives the report of the loops in TypeScript", () => {
   })
 
   test.each(some([2, 1]))("at addresses above 2 GB, which are negative as 32-bit integers (threads: %i)", (threads) => {
-    const { take } = Memory.prototype
-    vi.spyOn(Memory.prototype, "take").mockImplementationOnce(function (this: Memory, bytes) {
+    const { take } = PagedMemory.prototype
+    vi.spyOn(PagedMemory.prototype, "take").mockImplementationOnce(function (this: PagedMemory, bytes) {
       take.call(this, 2 ** 31)
       return take.call(this, bytes)
     })
@@ -102,7 +102,7 @@ describe.each(some([1, 2, 3, 4, 8, 9, 5]))("rows of %i words", (words) => {
 
   test("stay distinct when their hashes collide", () => {
     // The kernel then reads the hashes of all values from the zeros at address 0.
-    vi.spyOn(Components.prototype, "addValues").mockReturnValue()
+    vi.spyOn(KernelComponents.prototype, "addValues").mockReturnValue()
     expect(search({ of: "lamps", count }, { depth: 2 }).states.distinct).toBe(1 + count)
   })
 })

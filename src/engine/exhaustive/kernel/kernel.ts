@@ -1,74 +1,74 @@
 import type { RowModel } from "../../memo/row-model.ts"
-import type { Canon } from "../parts/canon.ts"
-import { type Layout, newLayout } from "../parts/row-layout.ts"
+import type { Canonicaliser } from "../parts/canon.ts"
+import { newLayout, type RowLayout } from "../parts/row-layout.ts"
 import type { ThreadReport } from "../parts/thread-report.ts"
-import { Components } from "./components.ts"
-import { type Exports, instantiate } from "./instance.ts"
-import { Arena, type Memory } from "./memory.ts"
-import { Mirror, newAnswerCopier } from "./mirror.ts"
-import { Permutations } from "./permutations.ts"
+import { KernelComponents } from "./components.ts"
+import { instantiate, type KernelExports } from "./instance.ts"
+import { Arena, type PagedMemory } from "./memory.ts"
+import { MemoMirror, newAnswerCopier } from "./mirror.ts"
+import { KernelPermutations } from "./permutations.ts"
 import { columnWords } from "./sizes.ts"
 
 /** The first fields of `Workspace` in assembly/workspace.ts. */
 export const workspace = { written: 0, obstacle: 1, outDegree: 2, rowBytes: 3, layout: 4, words: 22 } as const
 
-const memos = { transitions: 0, stateJudge: 1, stepJudge: 2 } as const
+const memos = { transitions: 0, stateChecker: 1, stepChecker: 2 } as const
 
 /** Ends a call of the kernel whose rows or permutations lack a new component. */
-class Outgrown extends Error {}
+class OutgrownError extends Error {}
 
 /** The kernel of one thread, with its copies of everything that the thread has learned about the model. */
 export class Kernel<S extends object> {
-  readonly exports: Exports
-  readonly memory: Memory
-  readonly components: Components
+  readonly exports: KernelExports
+  readonly memory: PagedMemory
+  readonly components: KernelComponents
   /** For records that are needed until the search ends. */
   readonly lasting: Arena
   /** The address of the workspace. */
   readonly space: number
   /** A packed row has at least one word here. */
-  layout: Layout = { ...newLayout([]), words: 1 }
+  layout: RowLayout = { ...newLayout([]), words: 1 }
   /** The row that the kernel unpacks states to. */
   row: Int32Array = new Int32Array(0)
   #both: Int32Array = new Int32Array(0)
   readonly #rowModel: RowModel<S>
-  readonly #mirrors: readonly Mirror[]
-  readonly #permutations: Permutations | undefined
+  readonly #mirrors: readonly MemoMirror[]
+  readonly #permutations: KernelPermutations | undefined
   readonly #rows: Arena
   /** How many components the records have room for, and how many values they have. */
   #slotsMax = -1
   #values = 0
 
-  constructor(memory: Memory, rowModel: RowModel<S>, canon: Canon | undefined, report: ThreadReport) {
-    const { catalogue, transitions, stateJudge, stepJudge, invariants } = rowModel
+  constructor(memory: PagedMemory, rowModel: RowModel<S>, canon: Canonicaliser | undefined, report: ThreadReport) {
+    const { catalogue, transitions, stateChecker, stepChecker, invariants } = rowModel
     const lasting = new Arena(memory)
     this.memory = memory
     this.lasting = lasting
     this.space = lasting.take(workspace.words)
-    this.components = new Components(memory, lasting, catalogue.slots)
+    this.components = new KernelComponents(memory, lasting, catalogue.slots)
     this.#rowModel = rowModel
     this.#rows = new Arena(memory)
-    this.#permutations = canon && new Permutations(memory, canon)
+    this.#permutations = canon && new KernelPermutations(memory, canon)
     this.#mirrors = [
-      new Mirror(
+      new MemoMirror(
         memory,
         lasting,
         memos.transitions,
         transitions.memo.bundles,
         newAnswerCopier(memory, lasting, transitions),
       ),
-      new Mirror(memory, lasting, memos.stateJudge, stateJudge.bundles),
-      new Mirror(memory, lasting, memos.stepJudge, stepJudge.memo.bundles),
+      new MemoMirror(memory, lasting, memos.stateChecker, stateChecker.bundles),
+      new MemoMirror(memory, lasting, memos.stepChecker, stepChecker.memo.bundles),
     ]
-    const mirrorOf = (memo: number): Mirror => this.#mirrors[memo] as Mirror
+    const mirrorOf = (memo: number): MemoMirror => this.#mirrors[memo] as MemoMirror
     this.exports = instantiate(memory.shared, {
       resolve: (memo, bundle) =>
-        this.#learned(mirrorOf(memo).resolve(bundle, memo === memos.stepJudge ? this.#both : this.row)),
+        this.#learned(mirrorOf(memo).resolve(bundle, memo === memos.stepChecker ? this.#both : this.row)),
       allocate: (memo, bytes) => mirrorOf(memo).tables.take(bytes / 4),
       imageOf: (permutation, position, value) =>
-        this.#learned((this.#permutations as Permutations).imageOf(permutation, position, value)),
+        this.#learned((this.#permutations as KernelPermutations).imageOf(permutation, position, value)),
       report: (memo, answer, parent, ordinal) =>
-        report.reportFinding((memo === memos.stepJudge ? invariants.length : 0) + answer - 1, parent, ordinal),
+        report.reportFinding((memo === memos.stepChecker ? invariants.length : 0) + answer - 1, parent, ordinal),
     })
     this.#rebuild()
   }
@@ -81,13 +81,13 @@ export class Kernel<S extends object> {
       try {
         return work()
       } catch (error) {
-        if (!(error instanceof Outgrown)) throw error
+        if (!(error instanceof OutgrownError)) throw error
       }
     }
   }
 
   /** Changes the layout, and returns the address of the old one. */
-  setLayout(layout: Layout): number {
+  setLayout(layout: RowLayout): number {
     if (this.#isOutgrown()) this.#rebuild()
     const old = this.components.layout
     this.layout = layout
@@ -98,7 +98,7 @@ export class Kernel<S extends object> {
 
   /** The model's code has run, so there may be new values and components. */
   #learned(answer: number): number {
-    if (this.#isOutgrown()) throw new Outgrown()
+    if (this.#isOutgrown()) throw new OutgrownError()
     this.#update()
     return answer
   }
@@ -109,7 +109,7 @@ export class Kernel<S extends object> {
 
   #update(): void {
     const { slots, added } = this.#rowModel.catalogue
-    for (let memo = 0; memo < this.#mirrors.length; memo += 1) (this.#mirrors[memo] as Mirror).update()
+    for (let memo = 0; memo < this.#mirrors.length; memo += 1) (this.#mirrors[memo] as MemoMirror).update()
     for (; this.#values < added.length; this.#values += 1) this.components.addValues(added.all[this.#values] as number)
     this.memory.set(this.space, workspace.rowBytes, slots.length * 4)
   }

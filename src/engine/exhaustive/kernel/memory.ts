@@ -6,7 +6,7 @@ import { pageBytes } from "./sizes.ts"
 const takenAt = 64
 
 /** The memory of the kernel as one thread sees it. It gives out pages, and never takes them back. Addresses count bytes. */
-export class Memory {
+export class PagedMemory {
   /** Replaced when the memory grows. An older view stays valid for the addresses that it covers. */
   words: Int32Array
   readonly shared: KernelMemory
@@ -64,14 +64,14 @@ export class Memory {
 
 /** Small records of one thread, which are all dropped together. */
 export class Arena {
-  readonly #memory: Memory
+  readonly #memory: PagedMemory
   readonly #blocks: { readonly address: number; readonly bytes: number }[] = []
   /** Blocks in use, and the free part of the last one. */
   #used = 0
   #next = 0
   #end = 0
 
-  constructor(memory: Memory) {
+  constructor(memory: PagedMemory) {
     this.#memory = memory
   }
 

@@ -1,6 +1,6 @@
-import type { Bundles } from "../../memo/queries.ts"
+import type { LookupBundles } from "../../memo/queries.ts"
 import type { Transitions } from "../../memo/transitions.ts"
-import { Arena, type Memory } from "./memory.ts"
+import { Arena, type PagedMemory } from "./memory.ts"
 import { blockStates } from "./sizes.ts"
 
 /** An address in the first page, which reads as a result without bundles and answers. */
@@ -8,16 +8,22 @@ const nothing = 16
 const itemWords = 4
 
 /** Copies the bundles of a memo to the kernel as it asks for them. assembly/lookup.ts describes the records. */
-export class Mirror {
+export class MemoMirror {
   readonly address: number
   readonly tables: Arena
-  readonly #memory: Memory
-  readonly #bundles: Bundles
+  readonly #memory: PagedMemory
+  readonly #bundles: LookupBundles
   readonly #wordOf: (answer: number) => number
   #version: number
 
   /** `wordOf` converts an answer to the word that the kernel gets for it. */
-  constructor(memory: Memory, lasting: Arena, id: number, bundles: Bundles, wordOf = (answer: number) => answer) {
+  constructor(
+    memory: PagedMemory,
+    lasting: Arena,
+    id: number,
+    bundles: LookupBundles,
+    wordOf = (answer: number) => answer,
+  ) {
     const newList = (): number => lasting.take((bundles.queries * blockStates + 1) * itemWords)
     this.address = lasting.put([0, id, newList(), newList(), newList(), 1])
     this.tables = new Arena(memory)
@@ -57,7 +63,7 @@ export class Mirror {
 
 /** Copies the transitions of an answer to the kernel, once, and gives their address. assembly/workspace.ts describes the records. */
 export function newAnswerCopier<S>(
-  memory: Memory,
+  memory: PagedMemory,
   lasting: Arena,
   { queryOf, firstTransition, actionNumbers, stepNumbers, from, written }: Transitions<S>,
 ): (answer: number) => number {

@@ -1,17 +1,17 @@
-import type { Canon } from "../parts/canon.ts"
-import { Arena, type Memory } from "./memory.ts"
+import type { Canonicaliser } from "../parts/canon.ts"
+import { Arena, type PagedMemory } from "./memory.ts"
 
 const move = { source: 0, images: 1, length: 2, words: 3 } as const
 
 /** Copies the permutations of a canon to the kernel, from the second one on. assembly/canon.ts describes the records. */
-export class Permutations {
-  readonly #memory: Memory
-  readonly #canon: Canon
+export class KernelPermutations {
+  readonly #memory: PagedMemory
+  readonly #canon: Canonicaliser
   readonly #arena: Arena
   #order: Int32Array = new Int32Array(0)
   #moves = 0
 
-  constructor(memory: Memory, canon: Canon) {
+  constructor(memory: PagedMemory, canon: Canonicaliser) {
     this.#memory = memory
     this.#canon = canon
     this.#arena = new Arena(memory)

@@ -1,7 +1,7 @@
-import { askEvery, sliceEvaluations, type ThreadParts, tooManyTransitions } from "../parts/loops.ts"
+import { sliceEvaluations, stopCheckInterval, type ThreadParts, tooManyTransitions } from "../parts/loops.ts"
 import { ordinalBits, ordinalMask, workingThreads } from "../parts/shared-board.ts"
 import { isBefore } from "../parts/thread-report.ts"
-import { Batches, phases, successor } from "./batches.ts"
+import { phases, RoundBatches, successor } from "./batches.ts"
 import { type Kernel, workspace } from "./kernel.ts"
 import type { SharedKernel } from "./shared-kernel.ts"
 import { lacksBits, pageBytes, transitionsMax } from "./sizes.ts"
@@ -11,8 +11,8 @@ import type { StateTable } from "./state-table.ts"
 export const tally = { maxOutDegree: 0, actions: 2 } as const
 
 /** One thread's part in the three phases of a round. The caller lets all threads wait for each other between them. */
-export class Round<S extends object> {
-  readonly batches: Batches
+export class KernelRound<S extends object> {
+  readonly batches: RoundBatches
   readonly #parts: ThreadParts<S>
   readonly #kernel: Kernel<S>
   readonly #table: StateTable<S>
@@ -27,7 +27,7 @@ export class Round<S extends object> {
 
   constructor(parts: ThreadParts<S>, shared: SharedKernel, kernel: Kernel<S>, table: StateTable<S>) {
     const words = tally.actions + parts.rowModel.model.actions.length
-    this.batches = new Batches(kernel.memory, shared, parts.me, parts.board.threads)
+    this.batches = new RoundBatches(kernel.memory, shared, parts.me, parts.board.threads)
     this.#parts = parts
     this.#kernel = kernel
     this.#table = table
@@ -51,7 +51,7 @@ export class Round<S extends object> {
       if (this.#written - this.#buffer.address >= board.mailboxWords * 4) batches.close()
       if (counts.evaluations >= evaluationsMax) batches.close()
       unasked += batches.size
-      if (unasked < askEvery) continue
+      if (unasked < stopCheckInterval) continue
       unasked = 0
       if (board.isStopping()) batches.close()
     }

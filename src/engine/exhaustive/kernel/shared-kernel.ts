@@ -1,6 +1,6 @@
 import { sliceStates } from "../parts/loops.ts"
 import { type KernelMemory, kernelBytesMax, newKernelMemory, pagesMax } from "./instance.ts"
-import { Arena, Memory } from "./memory.ts"
+import { Arena, PagedMemory } from "./memory.ts"
 import { batchWords } from "./sizes.ts"
 
 /** A round has at most so many batches for each thread. */
@@ -24,7 +24,7 @@ export interface SharedKernel {
 export function newSharedKernel(threads: number, bytesMax: number = kernelBytesMax): SharedKernel | undefined {
   const shared = bytesMax > 0 ? newKernelMemory() : undefined
   if (shared === undefined) return undefined
-  const memory = new Memory(shared)
+  const memory = new PagedMemory(shared)
   const lists = [pagesMax, rowPagesMax, pagesMax].map((pages) => memory.take(pages * 4))
   return {
     memory: shared,

@@ -1,9 +1,9 @@
 import { invariant } from "../../../support/errors.ts"
-import type { Layout } from "../parts/row-layout.ts"
+import type { RowLayout } from "../parts/row-layout.ts"
 import type { SentState } from "../parts/state-transfer.ts"
-import type { Identity } from "../parts/store.ts"
+import type { StateIdentity } from "../parts/store.ts"
 import type { Kernel } from "./kernel.ts"
-import type { Memory } from "./memory.ts"
+import type { PagedMemory } from "./memory.ts"
 import { rowPagesMax, type SharedKernel } from "./shared-kernel.ts"
 import { linksPerPage, pageBytes, repackedAtOnce } from "./sizes.ts"
 
@@ -18,7 +18,7 @@ const fullAt = { states: 0.7, successors: 0.85 } as const
 /** The part of the kernel's memory that stays free for what the threads learn in the next round. */
 const reserve = 1 / 16
 
-const rowsPerPage = ({ words }: Layout): number => Math.floor(pageBytes / 4 / words)
+const rowsPerPage = ({ words }: RowLayout): number => Math.floor(pageBytes / 4 / words)
 
 /**
  * The states of all threads, in the order in which one thread would find them. Everything is kept in pages of one size, because
@@ -28,7 +28,7 @@ export class StateTable<S extends object> {
   readonly address: number
   count = 0
   readonly #kernel: Kernel<S>
-  readonly #memory: Memory
+  readonly #memory: PagedMemory
   readonly #bytesMax: number
   /** Holds the entries of a page while it is split. */
   readonly #spare: number
@@ -48,11 +48,11 @@ export class StateTable<S extends object> {
     this.#spare = kernel.memory.take(pageBytes)
   }
 
-  get layout(): Layout {
+  get layout(): RowLayout {
     return this.#kernel.layout
   }
 
-  get identity(): Identity {
+  get identity(): StateIdentity {
     return this.#memory.get(this.address, field.usesFingerprints) === 0 ? "rows" : "fingerprints"
   }
 
@@ -92,7 +92,7 @@ export class StateTable<S extends object> {
   }
 
   /** Converts all rows to a layout whose rows are not shorter. */
-  relayout(layout: Layout): void {
+  relayout(layout: RowLayout): void {
     const old = this.#kernel.setLayout(layout)
     const { exports, components, lasting } = this.#kernel
     this.#lengths.rows = Math.max(this.#lengths.rows, Math.floor(this.#firstRow / rowsPerPage(layout)))
@@ -122,7 +122,7 @@ export class StateTable<S extends object> {
   }
 
   /** The memory that so many more states need, beyond the free pages. */
-  bytesToGrow(more: number, layout: Layout = this.layout): number {
+  bytesToGrow(more: number, layout: RowLayout = this.layout): number {
     const table = Math.max(0, this.#tablePagesFor(more) - this.#lengths.table)
     const kept = this.count - this.#firstRow
     const rows = (kept + more) / rowsPerPage(layout) - kept / rowsPerPage(this.layout)
@@ -130,7 +130,7 @@ export class StateTable<S extends object> {
   }
 
   /** Whether so many more states fit into the memory that the kernel may use. */
-  hasRoomFor(more: number, layout: Layout = this.layout): boolean {
+  hasRoomFor(more: number, layout: RowLayout = this.layout): boolean {
     if (this.count + more >= rowsPerPage(layout) * rowPagesMax) return false
     return this.#memory.bytes() + this.bytesToGrow(more, layout) <= this.#bytesMax * (1 - reserve)
   }

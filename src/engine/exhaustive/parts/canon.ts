@@ -1,12 +1,12 @@
-import type { Catalogue } from "../../memo/catalogue.ts"
-import { absent, type Place, splitUp } from "../../memo/place.ts"
+import type { ComponentCatalogue } from "../../memo/catalogue.ts"
+import { absent, type StatePlace, splitUp } from "../../memo/place.ts"
 import type { Image, Symmetry } from "../../model.ts"
-import { imagesOf } from "./symmetry.ts"
+import { listImages } from "./symmetry.ts"
 
 /**
  * With symmetry, many states are equal up to a permutation of their members. A canon chooses one row to represent them.
  */
-export interface Canon {
+export interface Canonicaliser {
   /** Replaces a row by the one that represents it, and returns how many rows that one represents. */
   canonise(row: Int32Array): number
   /** The image of a row under one of the `size` permutations. Permutation 0 changes nothing. */
@@ -34,9 +34,12 @@ interface Permutation {
  * is chosen, compared component by component in the order of their names. This depends only on the state, not on when
  * its values were first met, so every thread and every run makes the same choice.
  */
-export function newCanon<S extends object>(catalogue: Catalogue<S>, symmetries: readonly Symmetry<S>[]): Canon {
+export function newCanonicaliser<S extends object>(
+  catalogue: ComponentCatalogue<S>,
+  symmetries: readonly Symmetry<S>[],
+): Canonicaliser {
   const { slots } = catalogue
-  const group = imagesOf(symmetries).map((image): Permutation => ({ image, source: new Int32Array(0), images: [] }))
+  const group = listImages(symmetries).map((image): Permutation => ({ image, source: new Int32Array(0), images: [] }))
   let known = 0
   let order: Int32Array = new Int32Array(0)
   let best: Int32Array = new Int32Array(0)
@@ -61,7 +64,7 @@ export function newCanon<S extends object>(catalogue: Catalogue<S>, symmetries: 
     best = new Int32Array(known)
   }
 
-  const nameOf = (slot: number): string => (slots[slot] as Catalogue<S>["slots"][number]).place.name
+  const nameOf = (slot: number): string => (slots[slot] as ComponentCatalogue<S>["slots"][number]).place.name
 
   function sourceOf(image: Image): Int32Array {
     const source = new Int32Array(slots.length)
@@ -73,9 +76,9 @@ export function newCanon<S extends object>(catalogue: Catalogue<S>, symmetries: 
   }
 
   /** The component to which a permutation moves this one. */
-  function targetOf({ path }: Place, image: Image): number {
+  function targetOf({ path }: StatePlace, image: Image): number {
     const [key, entry, ...rest] = path as [string, ...string[]]
-    let place = catalogue.top.get(key) as Place
+    let place = catalogue.top.get(key) as StatePlace
     if (entry === undefined) return place.slot
     const renamed = symmetries.reduce((name, { renaming }) => {
       const how = renaming[key as keyof S]
@@ -95,25 +98,25 @@ export function newCanon<S extends object>(catalogue: Catalogue<S>, symmetries: 
     }
     const found = images[number] as number
     if (found >= 0) return found
-    const place = (slots[source] as Catalogue<S>["slots"][number]).place
+    const place = (slots[source] as ComponentCatalogue<S>["slots"][number]).place
     const image = catalogue.numberOf(target, imageValue(place, catalogue.valueOf(source, number), permutation.image))
     images[number] = image
     return image
   }
 
-  function imageValue({ path }: Place, value: unknown, image: Image): unknown {
+  function imageValue({ path }: StatePlace, value: unknown, image: Image): unknown {
     if (value === absent || value === splitUp) return value
     const [key, entry, field] = path as [string, string?, string?]
     return symmetries.reduce((part: unknown, { renaming }) => {
-      const how = renaming[key as keyof S] as Loose | undefined
-      if (how?.whole !== undefined) return inside(how.whole, image, part, entry, field)
-      return how?.value === undefined ? part : inside(how.value, image, part, field)
+      const how = renaming[key as keyof S] as UntypedRenaming | undefined
+      if (how?.whole !== undefined) return renameInside(how.whole, image, part, entry, field)
+      return how?.value === undefined ? part : renameInside(how.value, image, part, field)
     }, value)
   }
 
   /** Compares two values of a component by their hashes. */
   function compare(slot: number, a: number, b: number): number {
-    const { low, high } = slots[slot] as Catalogue<S>["slots"][number]
+    const { low, high } = slots[slot] as ComponentCatalogue<S>["slots"][number]
     return (low[a] as number) - (low[b] as number) || (high[a] as number) - (high[b] as number)
   }
 
@@ -182,19 +185,25 @@ export function newCanon<S extends object>(catalogue: Catalogue<S>, symmetries: 
 type Rename = (value: unknown, image: Image) => unknown
 
 /** A renaming without the type of what it renames. */
-interface Loose {
+interface UntypedRenaming {
   readonly whole?: Rename
   readonly value?: Rename
 }
 
 /** Renames a single component with a function that expects the whole record: passes it a record with only this part. */
-function inside(rename: Rename, image: Image, part: unknown, name?: string, ...rest: (string | undefined)[]): unknown {
+function renameInside(
+  rename: Rename,
+  image: Image,
+  part: unknown,
+  name?: string,
+  ...rest: (string | undefined)[]
+): unknown {
   if (name === undefined) return rename(part, image)
   const partial: Rename = (value, images) => (rename({ [name]: value }, images) as Record<string, unknown>)[name]
-  return inside(partial, image, part, ...rest)
+  return renameInside(partial, image, part, ...rest)
 }
 
-function renames<S>(renaming: Symmetry<S>["renaming"], { path: [key] }: Place): boolean {
-  const how = renaming[key as keyof S] as Loose | undefined
+function renames<S>(renaming: Symmetry<S>["renaming"], { path: [key] }: StatePlace): boolean {
+  const how = renaming[key as keyof S] as UntypedRenaming | undefined
   return how?.whole !== undefined || how?.value !== undefined
 }

@@ -1,12 +1,12 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { isAnEnd } from "../../judge.ts"
+import { isTerminal } from "../../judge.ts"
 import type { RowModel } from "../../memo/row-model.ts"
-import type { Canon } from "./canon.ts"
+import type { Canonicaliser } from "./canon.ts"
 import { ordinalBits, type SharedBoard } from "./shared-board.ts"
 import type { SharedFacts } from "./shared-facts.ts"
-import type { Store } from "./store.ts"
+import type { StateStore } from "./store.ts"
 import type { ThreadReport } from "./thread-report.ts"
-import type { Verifier } from "./verify.ts"
+import type { TransitionVerifier } from "./verify.ts"
 
 /** States that each thread expands before the search can pause. Several threads take more, so that they wait less often. */
 export const sliceStates = (threads: number): number =>
@@ -14,10 +14,10 @@ export const sliceStates = (threads: number): number =>
 /** Learning takes memory too. So with the kernel, a slice ends early once the model's code has run so often. */
 export const sliceEvaluations = 5_000
 /** Once in so many states, a thread asks whether the search should stop. */
-export const askEvery = 128
+export const stopCheckInterval = 128
 
 /** The memory of a thread's own objects, which no other thread can measure or free. */
-export interface Heap {
+export interface ThreadHeap {
   isNearlyFull(): boolean
   /** Returns whether the heap is still nearly full. */
   collectGarbage(): boolean
@@ -29,17 +29,17 @@ export interface ThreadParts<S extends object> {
   /** The number of this thread, from 0. */
   readonly me: number
   readonly report: ThreadReport
-  readonly canon: Canon | undefined
+  readonly canon: Canonicaliser | undefined
   /** Compares each expanded state with the model's own code. Only with the option `verify`. */
-  readonly verifier?: Verifier
+  readonly verifier?: TransitionVerifier
   /** Absent where there is only one thread. */
   readonly sharedFacts?: SharedFacts
-  readonly heap?: Heap
+  readonly heap?: ThreadHeap
 }
 
 /** Stores and expands the states of a search, in WebAssembly or in TypeScript. All threads make the same calls. */
-export interface Loops {
-  readonly store: Readonly<Pick<Store, "layout" | "identity">>
+export interface SearchLoops {
+  readonly store: Readonly<Pick<StateStore, "layout" | "identity">>
   /** Adds the initial state. Returns true in the one thread that has stored it. */
   begin(row: Int32Array): boolean
   /** Expands some or all states before the number `end`, while `known` states are stored. Waits for the other threads. */
@@ -62,13 +62,13 @@ export const tooManyTransitions = (count: number): QuorateError =>
   new QuorateError("BAD_MODEL", `a state has ${count} possible steps; the limit is ${2 ** ordinalBits}`)
 
 /** Checks a state in which no step changes anything, where deadlocks are checked. */
-export function judgeEnd<S extends object>(
+export function checkDeadlock<S extends object>(
   rowModel: RowModel<S>,
   report: ThreadReport,
   row: Int32Array,
   global: number,
 ): void {
   const { deadlock, invariants, stepProperties } = rowModel
-  if (deadlock !== undefined && !isAnEnd(deadlock, rowModel.stateOf(row)))
+  if (deadlock !== undefined && !isTerminal(deadlock, rowModel.stateOf(row)))
     report.reportFinding(invariants.length + stepProperties.length, global, -1)
 }

@@ -3,7 +3,7 @@ import { withCapacity } from "../../memo/row-capacity.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import type { Transitions } from "../../memo/transitions.ts"
 import type { EnabledStep } from "../../model.ts"
-import type { Canon } from "./canon.ts"
+import type { Canonicaliser } from "./canon.ts"
 
 /** The row after a transition. */
 export function rowAfter<S extends object>(
@@ -29,7 +29,7 @@ export function applyTransition<S>({ from, written }: Transitions<S>, transition
 }
 
 /** The transitions of a row, as a list that stays valid. */
-export function transitionsOf<S extends object>({ transitions }: RowModel<S>, row: Int32Array): readonly number[] {
+export function listTransitions<S extends object>({ transitions }: RowModel<S>, row: Int32Array): readonly number[] {
   const count = transitions.find(row)
   return [...transitions.found.all.subarray(0, count)]
 }
@@ -41,27 +41,27 @@ export function transitionsOf<S extends object>({ transitions }: RowModel<S>, ro
  * real run. So we start from the initial state and take, at each state, the first step that leads to a state which the
  * next row represents. The last step must also satisfy `isWanted`.
  */
-export function stepsOfPath<S extends object>(
+export function reconstructSteps<S extends object>(
   rowModel: RowModel<S>,
-  canon: Canon | undefined,
+  canon: Canonicaliser | undefined,
   ordinals: readonly number[],
   isWanted: (before: S, after: S, step: EnabledStep<S>) => boolean = () => true,
 ): readonly EnabledStep<S>[] {
   const { transitions, stateOf } = rowModel
   const steps: EnabledStep<S>[] = []
   let row: Int32Array = new Int32Array(rowModel.catalogue.slots.length)
-  let standing = canonical(rowModel, canon, row)
+  let representative = canonicaliseRow(rowModel, canon, row)
   for (const [index, ordinal] of ordinals.entries()) {
-    const transition = transitionsOf(rowModel, standing)[ordinal]
+    const transition = listTransitions(rowModel, representative)[ordinal]
     invariant(transition !== undefined, "a path has a transition that its state does not have")
-    standing = canonical(rowModel, canon, rowAfter(rowModel, standing, transition))
+    representative = canonicaliseRow(rowModel, canon, rowAfter(rowModel, representative, transition))
     const isLast = index === ordinals.length - 1
     const isRight = (other: number): boolean => {
       const next = rowAfter(rowModel, row, other)
-      if (!isSame(canonical(rowModel, canon, next), standing)) return false
+      if (!isSameRow(canonicaliseRow(rowModel, canon, next), representative)) return false
       return !isLast || isWanted(stateOf(row), stateOf(next), transitions.stepOf(other))
     }
-    const taken = canon === undefined ? transition : transitionsOf(rowModel, row).find(isRight)
+    const taken = canon === undefined ? transition : listTransitions(rowModel, row).find(isRight)
     invariant(taken !== undefined, "no run follows a path of canonical rows")
     steps.push(transitions.stepOf(taken))
     row = rowAfter(rowModel, row, taken)
@@ -70,9 +70,9 @@ export function stepsOfPath<S extends object>(
 }
 
 /** The row that represents all rows that are equal to this one by symmetry. */
-export function canonical<S extends object>(
+export function canonicaliseRow<S extends object>(
   { catalogue }: RowModel<S>,
-  canon: Canon | undefined,
+  canon: Canonicaliser | undefined,
   row: Int32Array,
 ): Int32Array {
   if (canon === undefined) return row
@@ -82,7 +82,7 @@ export function canonical<S extends object>(
 }
 
 /** Whether two rows are the same state. A slot that one of them lacks is 0. */
-export function isSame(a: Int32Array, b: Int32Array): boolean {
+export function isSameRow(a: Int32Array, b: Int32Array): boolean {
   const length = Math.max(a.length, b.length)
   for (let slot = 0; slot < length; slot += 1) if ((a[slot] ?? 0) !== (b[slot] ?? 0)) return false
   return true

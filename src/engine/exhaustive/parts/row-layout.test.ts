@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { grownWidths, type Layout, newLayout, pack, repack, unpack } from "./row-layout.ts"
+import { growWidths, newLayout, pack, type RowLayout, repack, unpack } from "./row-layout.ts"
 
 const widths = fc.array(fc.integer({ min: 0, max: 31 }), { maxLength: 40 })
 
@@ -10,7 +10,7 @@ const rowOf = (sizes: readonly number[]): fc.Arbitrary<Int32Array> =>
 
 const widthsAndRow = widths.chain((sizes) => fc.tuple(fc.constant(sizes), rowOf(sizes)))
 
-const unpacked = (layout: Layout, words: Int32Array, at: number): Int32Array => {
+const unpacked = (layout: RowLayout, words: Int32Array, at: number): Int32Array => {
   const row = new Int32Array(layout.word.length)
   unpack(layout, words, at, row)
   return row
@@ -80,12 +80,12 @@ test("rows and the words before them are the same after repacking", () => {
 })
 
 test("widths grow, never shrink, and leave room for more values", () => {
-  expect([...grownWidths([], [1, 2, 3, 4, 5])]).toEqual([0, 1, 2, 3, 3])
-  expect([...grownWidths([7], [3, 2])]).toEqual([7, 1])
+  expect([...growWidths([], [1, 2, 3, 4, 5])]).toEqual([0, 1, 2, 3, 3])
+  expect([...growWidths([7], [3, 2])]).toEqual([7, 1])
   const counts = fc.array(fc.integer({ min: 1, max: 2 ** 30 }), { minLength: 1, maxLength: 6 })
   const check = fc.property(counts, counts, (before, after) => {
-    const old = grownWidths([], before)
-    const grown = grownWidths(old, after)
+    const old = growWidths([], before)
+    const grown = growWidths(old, after)
     for (const [slot, count] of after.entries()) {
       expect(grown[slot]).toBeGreaterThanOrEqual(old[slot] ?? 0)
       expect(2 ** (grown[slot] as number)).toBeGreaterThanOrEqual(count)

@@ -2,7 +2,7 @@
  * How the numbers of a row are packed into words of 32 bits. Each component has as many bits as its values need. A
  * component that never changed has none.
  */
-export interface Layout {
+export interface RowLayout {
   /** Words of a packed row. */
   readonly words: number
   /** The components that have bits. */
@@ -17,7 +17,7 @@ export interface Layout {
  * Lays out components with these widths in bits. The widest come first, and each goes into the first word that has
  * room.
  */
-export function newLayout(widths: ArrayLike<number>): Layout {
+export function newLayout(widths: ArrayLike<number>): RowLayout {
   const slots = Array.from({ length: widths.length }, (_, slot) => slot)
   const word = new Int32Array(widths.length)
   const shift = new Int32Array(widths.length)
@@ -46,19 +46,19 @@ const widthFor = (values: number): number =>
  * Widths in which the present numbers of values fit. Components that are nearly full also get more bits, so that the
  * next relayout comes later.
  */
-export function grownWidths(widths: ArrayLike<number>, counts: readonly number[]): Int32Array {
+export function growWidths(widths: ArrayLike<number>, counts: readonly number[]): Int32Array {
   return Int32Array.from(counts, (count, slot) => Math.max(widths[slot] ?? 0, widthFor(count)))
 }
 
 /** The bits that each component has. */
-export const widthsOf = ({ most }: Layout): Int32Array => most.map((largest) => 32 - Math.clz32(largest))
+export const widthsOf = ({ most }: RowLayout): Int32Array => most.map((largest) => 32 - Math.clz32(largest))
 
 /** A layout in which the present numbers of values fit. */
-export const grownLayout = (layout: Layout, counts: readonly number[]): Layout =>
-  newLayout(grownWidths(widthsOf(layout), counts))
+export const growLayout = (layout: RowLayout, counts: readonly number[]): RowLayout =>
+  newLayout(growWidths(widthsOf(layout), counts))
 
 /** Unpacks a row. Components without bits are not written, so they must be 0 in `row`. */
-export function unpack({ used, word, shift, most }: Layout, words: Int32Array, at: number, row: Int32Array): void {
+export function unpack({ used, word, shift, most }: RowLayout, words: Int32Array, at: number, row: Int32Array): void {
   for (let i = 0; i < used.length; i += 1) {
     const slot = used[i] as number
     row[slot] = ((words[at + (word[slot] as number)] as number) >>> (shift[slot] as number)) & (most[slot] as number)
@@ -67,7 +67,7 @@ export function unpack({ used, word, shift, most }: Layout, words: Int32Array, a
 
 /** Packs a row. The caller has checked with `most` that every number fits. */
 export function pack(
-  { used, words: length, word, shift }: Layout,
+  { used, words: length, word, shift }: RowLayout,
   row: Int32Array,
   words: Int32Array,
   at: number,
@@ -82,8 +82,8 @@ export function pack(
 
 /** Converts packed rows from one layout to another. `source` and `target` must not overlap. */
 export function repack(
-  from: Layout,
-  to: Layout,
+  from: RowLayout,
+  to: RowLayout,
   source: Int32Array,
   target: Int32Array,
   count: number,

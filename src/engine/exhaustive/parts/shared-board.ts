@@ -1,6 +1,6 @@
 import { QuorateError } from "../../../support/errors.ts"
-import type { Meeting } from "./shared-meeting.ts"
-import { grown, newSharedWords, updated } from "./shared-words.ts"
+import type { ThreadBarrier } from "./shared-meeting.ts"
+import { growWords, newSharedWords, refreshWords } from "./shared-words.ts"
 
 /**
  * The words before a packed row in a mailbox: the parent's number, the ordinal (the index of the transition among those
@@ -28,7 +28,7 @@ const lastWords = 2 ** 21
  * owns it. Then each thread reads its mailboxes in the order in which a single thread would have found those states. So
  * state numbers and traces do not depend on the number of threads.
  */
-export interface SharedBoard extends Pick<Meeting, "waitForAll" | "isStopping"> {
+export interface SharedBoard extends Pick<ThreadBarrier, "waitForAll" | "isStopping"> {
   readonly threads: number
   /** True in the first thread while it works alone. It waits for nobody then, and the others sleep until its next command. */
   isAlone: boolean
@@ -96,7 +96,7 @@ export const sumFields = {
 } as const
 
 /** The figures that determine how much memory a board needs. */
-export interface Sizes {
+export interface BoardSizes {
   readonly threads: number
   readonly properties: number
   readonly actions: number
@@ -105,19 +105,19 @@ export interface Sizes {
 }
 
 /** Provides words for a board: so many at the start, and at most. */
-export type Room = (first: number, most?: number) => Int32Array
+export type WordAllocator = (first: number, most?: number) => Int32Array
 
 /** A board for a search with one thread. */
-export function newBoard(sizes: Omit<Sizes, "threads">, shouldStop: () => boolean): SharedBoard {
+export function newBoard(sizes: Omit<BoardSizes, "threads">, shouldStop: () => boolean): SharedBoard {
   let stops = false
   const isStopping = (): boolean => {
     stops ||= shouldStop()
     return stops
   }
-  return initialised(boardOf({ ...sizes, threads: 1 }, newSharedWords, { isStopping, waitForAll: () => {} }))
+  return initialiseBoard(allocateBoard({ ...sizes, threads: 1 }, newSharedWords, { isStopping, waitForAll: () => {} }))
 }
 
-export function initialised(board: SharedBoard): SharedBoard {
+export function initialiseBoard(board: SharedBoard): SharedBoard {
   board.findings.fill(noState)
   // The search takes the least `expandedTo` of all threads. Threads that have not joined yet must not count.
   for (let thread = 1; thread < board.threads; thread += 1)
@@ -125,12 +125,18 @@ export function initialised(board: SharedBoard): SharedBoard {
   return board
 }
 
-export function boardOf(
-  { threads, properties, actions, mailboxWords = Math.min(mailboxWordsMax, Math.floor(outboxWords / threads)) }: Sizes,
-  room: Room,
-  { waitForAll, isStopping }: Pick<Meeting, "waitForAll" | "isStopping">,
+export function allocateBoard(
+  {
+    threads,
+    properties,
+    actions,
+    mailboxWords = Math.min(mailboxWordsMax, Math.floor(outboxWords / threads)),
+  }: BoardSizes,
+  allocate: WordAllocator,
+  { waitForAll, isStopping }: Pick<ThreadBarrier, "waitForAll" | "isStopping">,
 ): SharedBoard {
-  const list = (count: number, first: number, most?: number) => Array.from({ length: count }, () => room(first, most))
+  const list = (count: number, first: number, most?: number) =>
+    Array.from({ length: count }, () => allocate(first, most))
   const freshWords = Math.ceil(lastWords / head.words) * 2 * threads
   const board: SharedBoard = {
     threads,
@@ -140,10 +146,10 @@ export function boardOf(
     filled: list(threads, threads),
     taken: list(threads, threads),
     fresh: threads === 1 ? [] : list(threads, firstWords, freshWords),
-    reports: room(threads * reportFields.words),
-    findings: room(threads * Math.max(properties, 1) * 2),
-    counts: Array.from({ length: threads }, () => new Float64Array(room((actions + sumFields.words) * 2).buffer)),
-    command: room(64),
+    reports: allocate(threads * reportFields.words),
+    findings: allocate(threads * Math.max(properties, 1) * 2),
+    counts: Array.from({ length: threads }, () => new Float64Array(allocate((actions + sumFields.words) * 2).buffer)),
+    command: allocate(64),
     waitForAll: () => {
       if (!board.isAlone) waitForAll()
     },
@@ -154,7 +160,7 @@ export function boardOf(
 
 /** Makes sure that an element of `mailboxes` or `fresh` has so many words. Only the thread that writes to it may call this. */
 export function enlarge(lists: Int32Array[], at: number, least: number): Int32Array {
-  const longer = grown(lists[at] as Int32Array, least)
+  const longer = growWords(lists[at] as Int32Array, least)
   if (longer === undefined)
     throw new QuorateError("MEMORY", "there is no memory for the states that are sent between threads")
   lists[at] = longer
@@ -163,14 +169,14 @@ export function enlarge(lists: Int32Array[], at: number, least: number): Int32Ar
 
 /** Finds the words that other threads have added to the mailboxes for this thread. */
 export function updateMailboxes({ threads, mailboxes }: SharedBoard, me: number): void {
-  for (let at = me; at < mailboxes.length; at += threads) mailboxes[at] = updated(mailboxes[at] as Int32Array)
+  for (let at = me; at < mailboxes.length; at += threads) mailboxes[at] = refreshWords(mailboxes[at] as Int32Array)
 }
 
 /** How many threads take part in the next round. */
 export const workingThreads = ({ isAlone, threads }: SharedBoard): number => (isAlone ? 1 : threads)
 
 /** The sum over all threads of the count at this index. */
-export const countOf = ({ counts }: SharedBoard, at: number): number =>
+export const sumCounts = ({ counts }: SharedBoard, at: number): number =>
   counts.reduce((sum, some) => sum + (some[at] as number), 0)
 
 type ReportField = Exclude<keyof typeof reportFields, "words">
@@ -179,7 +185,7 @@ const reported = ({ threads, reports }: SharedBoard, what: ReportField): readonl
   Array.from({ length: threads }, (_, thread) => reports[thread * reportFields.words + reportFields[what]] as number)
 
 /** The sum, the minimum and the maximum of what the threads reported. */
-export const sumOf = (board: SharedBoard, what: ReportField): number =>
+export const sumReported = (board: SharedBoard, what: ReportField): number =>
   reported(board, what).reduce((sum, number) => sum + number, 0)
-export const leastOf = (board: SharedBoard, what: ReportField): number => Math.min(...reported(board, what))
-export const mostOf = (board: SharedBoard, what: ReportField): number => Math.max(...reported(board, what))
+export const minReported = (board: SharedBoard, what: ReportField): number => Math.min(...reported(board, what))
+export const maxReported = (board: SharedBoard, what: ReportField): number => Math.max(...reported(board, what))

@@ -1,5 +1,5 @@
-import type { Fact, QueryMemo } from "../../memo/query-memo.ts"
-import { type SharedLog, sharedLog } from "./shared-log.ts"
+import type { MemoFact, QueryMemo } from "../../memo/query-memo.ts"
+import { openSharedLog, type SharedLog } from "./shared-log.ts"
 import type { SharedNumbers } from "./shared-numbers.ts"
 
 export interface SharedFacts {
@@ -19,7 +19,7 @@ export function shareFacts(
   me: number,
   numbers: SharedNumbers,
 ): SharedFacts {
-  const all = logs.map((memory) => sharedLog(memory))
+  const all = logs.map((memory) => openSharedLog(memory))
   const read = all.map(() => 0)
   const ends = all.map(() => 0)
   const ours = all[me] as SharedLog
@@ -37,15 +37,15 @@ export function shareFacts(
     numbers.catchUp()
     for (const [thread, log] of all.entries()) {
       while ((read[thread] as number) < (ends[thread] as number)) {
-        const { memo, fact, end } = factAt(log, read[thread] as number)
+        const { memo, fact, end } = decodeFact(log, read[thread] as number)
         read[thread] = end
         memos[memo]?.learn(fact)
       }
     }
   }
 
-  function publish(memo: number, fact: Fact): void {
-    if (!isFull) isFull = !ours.append(wordsOf(memo, fact))
+  function publish(memo: number, fact: MemoFact): void {
+    if (!isFull) isFull = !ours.append(encodeFact(memo, fact))
   }
 
   return {
@@ -62,7 +62,7 @@ export function shareFacts(
 }
 
 /** Each list of a fact begins with its length. */
-function wordsOf(memo: number, { query, read, numbers, listed, words }: Fact): number[] {
+function encodeFact(memo: number, { query, read, numbers, listed, words }: MemoFact): number[] {
   const all = [memo, query]
   for (const list of [read, numbers, listed, words]) {
     all.push(list.length)
@@ -71,7 +71,10 @@ function wordsOf(memo: number, { query, read, numbers, listed, words }: Fact): n
   return all
 }
 
-function factAt(log: SharedLog, index: number): { readonly memo: number; readonly fact: Fact; readonly end: number } {
+function decodeFact(
+  log: SharedLog,
+  index: number,
+): { readonly memo: number; readonly fact: MemoFact; readonly end: number } {
   let end = index + 2
   const list = (): readonly number[] => {
     const words = log.list(end + 1, log.at(end))

@@ -1,14 +1,14 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { runs } from "../../../../test/thorough.ts"
-import { sharedLog, textAt, textWords } from "./shared-log.ts"
+import { decodeText, encodeText, openSharedLog } from "./shared-log.ts"
 
-const logOf = (words: number) => sharedLog(new Int32Array(new SharedArrayBuffer(words * 4)))
+const logOf = (words: number) => openSharedLog(new Int32Array(new SharedArrayBuffer(words * 4)))
 
 test("all threads read the words in the order in which they were written", () => {
   const memory = new Int32Array(new SharedArrayBuffer(400))
-  const writer = sharedLog(memory)
-  const reader = sharedLog(memory)
+  const writer = openSharedLog(memory)
+  const reader = openSharedLog(memory)
   expect(writer.append([1, -2, 2 ** 31 - 1])).toBe(true)
   expect(writer.append([])).toBe(true)
   expect(writer.append([-(2 ** 31)])).toBe(true)
@@ -41,10 +41,10 @@ test("a text can be read again, and the next one follows it", () => {
   const text = fc.oneof(fc.string(), fc.string({ unit: "binary" }), fc.constant("\u{1f600}\ud800\uffff\u0000"))
   const check = fc.property(fc.array(text, { maxLength: 6 }), (texts) => {
     const log = logOf(2_000)
-    for (const one of texts) expect(log.append(textWords(one))).toBe(true)
+    for (const one of texts) expect(log.append(encodeText(one))).toBe(true)
     let at = 0
     for (const one of texts) {
-      const read = textAt(log, at)
+      const read = decodeText(log, at)
       expect(read.text).toBe(one)
       at = read.end
     }

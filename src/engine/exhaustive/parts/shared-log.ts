@@ -1,4 +1,4 @@
-import { grown, updated } from "./shared-words.ts"
+import { growWords, refreshWords } from "./shared-words.ts"
 
 /** The first words of a log hold its length and the lock for writing. */
 const lengthAt = 0
@@ -18,7 +18,7 @@ export interface SharedLog {
 }
 
 /** `onWait` is called now and then while another thread holds the lock. It throws where that thread will never release it. */
-export function sharedLog(words: Int32Array, onWait: () => void = () => {}): SharedLog {
+export function openSharedLog(words: Int32Array, onWait: () => void = () => {}): SharedLog {
   let memory = words
   return {
     exclusively(work) {
@@ -36,7 +36,7 @@ export function sharedLog(words: Int32Array, onWait: () => void = () => {}): Sha
     append(more) {
       const length = Atomics.load(memory, lengthAt)
       const needed = firstAt + length + more.length
-      const longer = needed <= memory.length ? memory : grown(memory, needed)
+      const longer = needed <= memory.length ? memory : growWords(memory, needed)
       if (longer === undefined) return false
       memory = longer
       memory.set(more, firstAt + length)
@@ -45,7 +45,7 @@ export function sharedLog(words: Int32Array, onWait: () => void = () => {}): Sha
     },
     length() {
       const length = Atomics.load(memory, lengthAt)
-      if (firstAt + length > memory.length) memory = updated(memory)
+      if (firstAt + length > memory.length) memory = refreshWords(memory)
       return length
     },
     at: (index) => memory[firstAt + index] as number,
@@ -58,7 +58,7 @@ export function sharedLog(words: Int32Array, onWait: () => void = () => {}): Sha
 }
 
 /** A text as words: its length, then two UTF-16 units a word. */
-export function textWords(text: string): number[] {
+export function encodeText(text: string): number[] {
   const words = [text.length]
   for (let at = 0; at < text.length; at += 2)
     words.push(text.charCodeAt(at) | ((at + 1 < text.length ? text.charCodeAt(at + 1) : 0) << 16))
@@ -66,7 +66,7 @@ export function textWords(text: string): number[] {
 }
 
 /** Reads the text that begins at an index, and returns the index after it. */
-export function textAt(log: Pick<SharedLog, "at">, index: number): { readonly text: string; readonly end: number } {
+export function decodeText(log: Pick<SharedLog, "at">, index: number): { readonly text: string; readonly end: number } {
   const length = log.at(index)
   let text = ""
   for (let at = 0; at < length; at += 1) {

@@ -1,8 +1,8 @@
 import { type ErrorCode, isOutOfMemory, OtherThreadFailed, QuorateError } from "../../../support/errors.ts"
-import { textAt, textWords } from "./shared-log.ts"
+import { decodeText, encodeText } from "./shared-log.ts"
 
 /** The memory in which the threads of a search wait for each other, ask each other to stop, and say why they failed. */
-export interface MeetingPlace {
+export interface BarrierMemory {
   readonly meeting: SharedArrayBuffer
   /** Room for the errors of several threads, so that none has to wait for another one that may be gone. */
   readonly failure: SharedArrayBuffer
@@ -31,7 +31,7 @@ const messageMax = 8_000
 const spinsMax = 2_000
 const sleepMs = 100
 
-export const newMeetingPlace = (threads: number): MeetingPlace => ({
+export const newBarrierMemory = (threads: number): BarrierMemory => ({
   meeting: new SharedArrayBuffer(field.words * 4),
   failure: new SharedArrayBuffer((threads + 1) * errorWords * 4),
 })
@@ -40,7 +40,7 @@ export const newMeetingPlace = (threads: number): MeetingPlace => ({
 export class StoppedAtStart extends Error {}
 
 /** A barrier for the threads of a search, which also passes on stop requests and failures. */
-export interface Meeting {
+export interface ThreadBarrier {
   /** Returns when every thread has called it. Fails with `OtherThreadFailed` where another thread has failed. */
   waitForAll(): void
   /** Whether the search should stop. Once true, it stays true in all threads. */
@@ -50,7 +50,7 @@ export interface Meeting {
 }
 
 /** A barrier for so many threads. Only the first one passes `shouldStop`. */
-export function newMeeting({ meeting }: MeetingPlace, threads: number, shouldStop?: () => boolean): Meeting {
+export function newBarrier({ meeting }: BarrierMemory, threads: number, shouldStop?: () => boolean): ThreadBarrier {
   const state = new Int32Array(meeting)
 
   function isStopping(): boolean {
@@ -84,23 +84,23 @@ export function newMeeting({ meeting }: MeetingPlace, threads: number, shouldSto
 }
 
 /** Writes down why a thread has failed, and ends the search in all threads. */
-export function fail({ meeting, failure }: MeetingPlace, error: unknown): void {
+export function recordFailure({ meeting, failure }: BarrierMemory, error: unknown): void {
   const state = new Int32Array(meeting)
   const at = Atomics.add(state, field.errors, 1) * errorWords
   const code = isOutOfMemory(error) ? "MEMORY" : error instanceof QuorateError ? error.code : ""
   const message = error instanceof Error ? error.message : String(error)
   const room = new Int32Array(failure)
-  if (at < room.length) room.set([...textWords(code), ...textWords(message.slice(0, messageMax))], at)
+  if (at < room.length) room.set([...encodeText(code), ...encodeText(message.slice(0, messageMax))], at)
   Atomics.compareExchange(state, field.failed, 0, at / errorWords + 1)
   Atomics.notify(state, field.meetings)
 }
 
 /** The error of the thread that failed first. */
-export function failureOf({ meeting, failure }: MeetingPlace): Error {
+export function readFailure({ meeting, failure }: BarrierMemory): Error {
   const room = new Int32Array(failure)
   const log = { at: (index: number) => room[index] ?? 0 }
-  const { text: code, end } = textAt(log, (Atomics.load(new Int32Array(meeting), field.failed) - 1) * errorWords)
-  const { text: message } = textAt(log, end)
+  const { text: code, end } = decodeText(log, (Atomics.load(new Int32Array(meeting), field.failed) - 1) * errorWords)
+  const { text: message } = decodeText(log, end)
   if (message === "") return new Error("a thread of the search ended before it was done")
   return code === "" ? new Error(message) : new QuorateError(code as ErrorCode, message)
 }

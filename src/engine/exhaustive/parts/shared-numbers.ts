@@ -1,7 +1,7 @@
 import { QuorateError } from "../../../support/errors.ts"
-import type { Catalogue, NumberSync } from "../../memo/catalogue.ts"
-import { type SharedLog, textAt, textWords } from "./shared-log.ts"
-import { valueOfText, valueText } from "./value-text.ts"
+import type { ComponentCatalogue, NumberSync } from "../../memo/catalogue.ts"
+import { decodeText, encodeText, type SharedLog } from "./shared-log.ts"
+import { decodeValue, encodeValue } from "./value-text.ts"
 
 /** Marks a log entry for a new component. In the entry for a new value, the slot stands in its place. */
 const component = -1
@@ -15,22 +15,22 @@ export interface SharedNumbers {
   catchUp(): void
 }
 
-export function shareNumbers<S extends object>(catalogue: Catalogue<S>, log: SharedLog): SharedNumbers {
+export function shareNumbers<S extends object>(catalogue: ComponentCatalogue<S>, log: SharedLog): SharedNumbers {
   let read = 0
 
   function catchUp(): void {
     const end = log.length()
     while (read < end) {
       const first = log.at(read)
-      const { text, end: next } = textAt(log, read + 1)
+      const { text, end: next } = decodeText(log, read + 1)
       if (first === component) catalogue.adopt.component(JSON.parse(text) as readonly string[])
-      else catalogue.adopt.value(first, valueOfText(text))
+      else catalogue.adopt.value(first, decodeValue(text))
       read = next
     }
   }
 
   function write(first: number, text: string): void {
-    const words = [first, ...textWords(text)]
+    const words = [first, ...encodeText(text)]
     if (!log.append(words))
       throw new QuorateError(
         "MEMORY",
@@ -46,7 +46,7 @@ export function shareNumbers<S extends object>(catalogue: Catalogue<S>, log: Sha
         return work()
       }),
     announceComponent: (path) => write(component, JSON.stringify(path)),
-    announceValue: (slot, value) => write(slot, valueText(value)),
+    announceValue: (slot, value) => write(slot, encodeValue(value)),
   }
   catalogue.synchronise(sync)
   return { catchUp }

@@ -1,6 +1,6 @@
 import { reportFields, type SharedBoard } from "./shared-board.ts"
-import { updated } from "./shared-words.ts"
-import type { Store } from "./store.ts"
+import { refreshWords } from "./shared-words.ts"
+import type { StateStore } from "./store.ts"
 import { isBefore } from "./thread-report.ts"
 
 /**
@@ -10,14 +10,14 @@ import { isBefore } from "./thread-report.ts"
 export class StateNumbers {
   readonly #board: SharedBoard
   readonly #me: number
-  readonly #store: Store
+  readonly #store: StateStore
   /**
    * By index in this thread: the number in the search, in increasing order. Null where there is only one thread and
    * both are the same.
    */
   readonly #globals: number[] | null
 
-  constructor(board: SharedBoard, me: number, store: Store) {
+  constructor(board: SharedBoard, me: number, store: StateStore) {
     this.#board = board
     this.#me = me
     this.#store = store
@@ -58,7 +58,7 @@ export class StateNumbers {
   numberFresh(base: number): void {
     if (this.#globals === null) return
     const { threads, fresh, reports } = this.#board
-    for (const [thread, words] of fresh.entries()) fresh[thread] = updated(words)
+    for (const [thread, words] of fresh.entries()) fresh[thread] = refreshWords(words)
     const keys = fresh[this.#me] as Int32Array
     const countOf = (thread: number) => reports[thread * reportFields.words + reportFields.newStates] as number
     const at = new Int32Array(threads)

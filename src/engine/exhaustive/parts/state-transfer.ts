@@ -1,7 +1,7 @@
-import type { Layout } from "./row-layout.ts"
+import type { RowLayout } from "./row-layout.ts"
 import { enlarge, type SharedBoard, updateMailboxes } from "./shared-board.ts"
 import type { StateNumbers } from "./state-numbers.ts"
-import type { Store } from "./store.ts"
+import type { StateStore } from "./store.ts"
 
 /** A state that a thread sent to the first one. */
 export interface SentState {
@@ -17,14 +17,14 @@ export interface SentState {
 const sentHead = 3
 
 /** How many states are sent at a time. */
-export const statesAtOnce = ({ mailboxWords }: SharedBoard, { words }: Layout): number =>
+export const statesAtOnce = ({ mailboxWords }: SharedBoard, { words }: RowLayout): number =>
   Math.max(1, Math.floor(mailboxWords / (sentHead + words)))
 
 /** Writes a thread's states whose numbers lie between two into its mailbox for the first thread. */
 export function sendStates(
   board: SharedBoard,
   me: number,
-  store: Store,
+  store: StateStore,
   stateNumbers: StateNumbers,
   first: number,
   end: number,
@@ -47,7 +47,7 @@ export function sendStates(
 /** In the first thread: reads the states that all threads have sent, in the order of their numbers. */
 export function* receiveStates(
   board: SharedBoard,
-  { words: rowWords }: Layout,
+  { words: rowWords }: RowLayout,
   first: number,
   end: number,
 ): Iterable<SentState> {

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { newLayout, pack } from "./row-layout.ts"
-import { Store } from "./store.ts"
+import { StateStore } from "./store.ts"
 
 /** More than three times the states for which the store allocates memory at once. */
 const many = 50_000
@@ -19,7 +19,7 @@ const hashesOf = (row: Int32Array): readonly [number, number] => [
   Math.imul((row[2] as number) + 1, 0x85ebca6b),
 ]
 
-const packed = (store: Store, row: Int32Array): Int32Array => {
+const packed = (store: StateStore, row: Int32Array): Int32Array => {
   const words = new Int32Array(store.layout.words)
   const padded = new Int32Array(store.layout.word.length)
   padded.set(row)
@@ -27,24 +27,24 @@ const packed = (store: Store, row: Int32Array): Int32Array => {
   return words
 }
 
-const add = (store: Store, number: number): boolean => {
+const add = (store: StateStore, number: number): boolean => {
   const row = rowOf(number)
   return store.add(packed(store, row), 0, ...hashesOf(row), number * 2, number % 60_000)
 }
 
-const rowAt = (store: Store, index: number): readonly number[] => {
+const rowAt = (store: StateStore, index: number): readonly number[] => {
   const row = new Int32Array(store.layout.word.length)
   store.unpack(index, row)
   return [...row.subarray(0, slots)]
 }
 
-const filled = (): Store => {
-  const store = new Store(layout)
+const filled = (): StateStore => {
+  const store = new StateStore(layout)
   for (let number = 0; number < many; number += 1) if (!add(store, number)) throw new Error(`${number} is known`)
   return store
 }
 
-function expectAll(store: Store): void {
+function expectAll(store: StateStore): void {
   expect(store.count).toBe(many)
   for (let number = 0; number < many; number += 997) {
     expect(rowAt(store, number)).toEqual([...rowOf(number)])
@@ -63,7 +63,7 @@ test("each state is stored once, in order, with its parent", () => {
 
 test("states with the same hash are different, and are found again", () => {
   const check = fc.property(fc.array(fc.nat(200), { maxLength: 100 }), (numbers) => {
-    const store = new Store(layout)
+    const store = new StateStore(layout)
     const known: number[] = []
     for (const number of numbers) {
       expect(store.add(packed(store, rowOf(number)), 0, 7, 7, 0, 0)).toBe(!known.includes(number))
@@ -107,7 +107,7 @@ test("a state without its row is found by its hashes", () => {
 })
 
 test("a hash can be 0", () => {
-  const store = new Store(layout)
+  const store = new StateStore(layout)
   store.forgetRows(0, slots, () => [0, 0])
   const words = packed(store, rowOf(1))
   expect([store.add(words, 0, 0, 0, 0, 0), store.add(words, 0, 0, 0, 0, 0)]).toEqual([true, false])

@@ -1,5 +1,5 @@
 import { invariant } from "../../../support/errors.ts"
-import { type Layout, pack, unpack } from "./row-layout.ts"
+import { pack, type RowLayout, unpack } from "./row-layout.ts"
 import { newReturnableWords } from "./shared-words.ts"
 
 /** Memory is allocated for this many states at a time. */
@@ -10,7 +10,7 @@ const chunkMask = chunkStates - 1
 const fullAt = 0.7
 
 /** How states are compared: by their rows, or by 64 bits of hash. */
-export type Identity = "rows" | "fingerprints"
+export type StateIdentity = "rows" | "fingerprints"
 
 /** Words of an entry in the hash table. */
 const entryWords = 2
@@ -20,17 +20,17 @@ const entryWords = 2
  * by 32 bits of hash, then compares the rows, so two different states are never confused. When memory runs out,
  * `forgetRows` keeps only 64 bits of hash for each state, and the rows of states that are not expanded.
  */
-export class Store {
-  layout: Layout
+export class StateStore {
+  layout: RowLayout
   count = 0
-  identity: Identity = "rows"
+  identity: StateIdentity = "rows"
   #rows: (Int32Array | null)[] = []
   #parents: Int32Array[] = []
   #ordinals: Uint16Array[] = []
   #table = newReturnableWords(1_024 * entryWords)
   #firstRow = 0
 
-  constructor(layout: Layout) {
+  constructor(layout: RowLayout) {
     this.layout = layout
   }
 
@@ -134,7 +134,7 @@ export class Store {
   }
 
   /** Converts every row to another layout. */
-  relayout(layout: Layout): void {
+  relayout(layout: RowLayout): void {
     const row = new Int32Array(layout.word.length)
     const old = this.layout
     for (const [chunk, rows] of this.#rows.entries()) {

@@ -6,7 +6,7 @@ import type { Property } from "../../property.ts"
 const permutationsMax = 5_040
 
 /** Why symmetry cannot be used for a model and these properties, or null where it can. */
-export function asymmetry<S extends object>(
+export function explainAsymmetry<S extends object>(
   { name, symmetry }: Model<S>,
   properties: readonly Property<S>[],
 ): string | null {
@@ -23,7 +23,7 @@ export function asymmetry<S extends object>(
 }
 
 /** Every combination of permutations of all symmetries. The first changes nothing. */
-export function imagesOf<S>(symmetries: readonly Symmetry<S>[]): readonly Image[] {
+export function listImages<S>(symmetries: readonly Symmetry<S>[]): readonly Image[] {
   const maps = symmetries.map(({ members }) =>
     permutations(members).map((images) => new Map(members.map((member, at) => [member, images[at]]))),
   )

@@ -49,9 +49,9 @@ export class ThreadReport {
   }
 
   /** Checks a state that was reached by this transition. */
-  judgeState<S extends object>({ stateJudge }: RowModel<S>, row: Int32Array, parent: number, ordinal: number): void {
-    const count = stateJudge.lookUp(row)
-    for (let i = 0; i < count; i += 1) this.reportFinding((stateJudge.answers[i] as number) - 1, parent, ordinal)
+  checkState<S extends object>({ stateChecker }: RowModel<S>, row: Int32Array, parent: number, ordinal: number): void {
+    const count = stateChecker.lookUp(row)
+    for (let i = 0; i < count; i += 1) this.reportFinding((stateChecker.answers[i] as number) - 1, parent, ordinal)
   }
 
   /** Reports the work of this thread so far, the states that it has stored, and their bytes. */

@@ -1,16 +1,16 @@
-import { frozen } from "../../data.ts"
+import { deepFreeze } from "../../data.ts"
 import { absent, splitUp } from "../../memo/place.ts"
 
 /** Texts for the two marks that are not data. Neither is valid JSON, so no value has the same text. */
 const marks = { absent: "absent", splitUp: "split up" } as const
 
 /** The value of a component as a text, and back. Keys keep their order, so the model sees the same value in every thread. */
-export function valueText(value: unknown): string {
+export function encodeValue(value: unknown): string {
   if (value === absent) return marks.absent
   return value === splitUp ? marks.splitUp : JSON.stringify(value)
 }
 
-export function valueOfText(text: string): unknown {
+export function decodeValue(text: string): unknown {
   if (text === marks.absent) return absent
-  return text === marks.splitUp ? splitUp : frozen(JSON.parse(text) as unknown)
+  return text === marks.splitUp ? splitUp : deepFreeze(JSON.parse(text) as unknown)
 }

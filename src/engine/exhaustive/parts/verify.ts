@@ -4,42 +4,49 @@ import { withCapacity } from "../../memo/row-capacity.ts"
 import type { RowModel } from "../../memo/row-model.ts"
 import type { EnabledStep } from "../../model.ts"
 import { enabledSteps, take } from "../../walk.ts"
-import type { Canon } from "./canon.ts"
-import { rowAfter, transitionsOf } from "./path.ts"
+import type { Canonicaliser } from "./canon.ts"
+import { listTransitions, rowAfter } from "./path.ts"
 
 /** Compares memoized transitions with what the model's own code does. */
-export interface Verifier {
+export interface TransitionVerifier {
   /** Fails with BAD_MODEL, naming the action, where the two differ. */
   verify(row: Int32Array): void
 }
 
 /** For model authors. It is slow, but finds every action that depends on anything except the state and its choice. */
-export function newVerifier<S extends object>(rowModel: RowModel<S>, canon: Canon | undefined): Verifier {
+export function newVerifier<S extends object>(
+  rowModel: RowModel<S>,
+  canon: Canonicaliser | undefined,
+): TransitionVerifier {
   let permutation = 0
 
   function compare(row: Int32Array): void {
     const state = rowModel.stateOf(row)
     const plain = enabledSteps(rowModel.model, state)
-    const transitions = transitionsOf(rowModel, row)
+    const transitions = listTransitions(rowModel, row)
     for (const [index, transition] of transitions.entries()) {
       const memoized = rowModel.transitions.stepOf(transition)
       const step = plain[index]
       if (step === undefined || step.action !== memoized.action || !sameData(step.choice, memoized.choice))
-        throw differs(rowModel, memoized, "is enabled by the cached result, but not by the model's own code")
+        throw mismatchError(rowModel, memoized, "is enabled by the cached result, but not by the model's own code")
       if (!sameData(take(state, step), rowModel.stateOf(rowAfter(rowModel, row, transition))))
-        throw differs(rowModel, memoized, "does something different in the model's own code than in the cached result")
+        throw mismatchError(
+          rowModel,
+          memoized,
+          "does something different in the model's own code than in the cached result",
+        )
     }
     const missed = plain[transitions.length]
     if (missed !== undefined)
-      throw differs(rowModel, missed, "is enabled by the model's own code, but not by the cached result")
+      throw mismatchError(rowModel, missed, "is enabled by the model's own code, but not by the cached result")
   }
 
   /** A state and its image must have the same transitions, up to renaming. */
-  function compareImage(row: Int32Array, { canonise, imageOf, size }: Canon): void {
+  function compareImage(row: Int32Array, { canonise, imageOf, size }: Canonicaliser): void {
     permutation = (permutation + 1) % size
     const image = imageOf(row, permutation)
     const results = (from: Int32Array): readonly string[] =>
-      transitionsOf(rowModel, from)
+      listTransitions(rowModel, from)
         .map((transition) => {
           const next = withCapacity(rowAfter(rowModel, from, transition), rowModel.catalogue.slots.length)
           canonise(next)
@@ -65,7 +72,7 @@ export function newVerifier<S extends object>(rowModel: RowModel<S>, canon: Cano
   }
 }
 
-function differs<S extends object>(
+function mismatchError<S extends object>(
   { model }: RowModel<S>,
   { action, choice }: EnabledStep<S>,
   what: string,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { clientsDoNotFail } from "../../../../properties/kafka/clients-do-not-fail.ts"
 import { clusterOf, goOn, recordsAt, threeReplicas } from "../../../../test/drivers/cluster.ts"
 import { run } from "../../../../test/drivers/zookeeper.ts"
-import { changed } from "../../../engine/index.ts"
+import { applyEffect } from "../../../engine/index.ts"
 
 const partition = "orders-0"
 const produce = ["Produce", { client: 1, partition, acks: "all" }] as const
@@ -26,7 +26,7 @@ test.each([
   ["seeks", -1],
 ])("%s: a consumer whose last epoch the leader does not know has the position %s", (undefinedEpochEnd, position) => {
   const model = clusterWith({ undefinedEpochEnd })
-  const ahead = changed(goOn(model, run(model, model.initial, produce)), ({ clients }) => {
+  const ahead = applyEffect(goOn(model, run(model, model.initial, produce)), ({ clients }) => {
     if (clients.client1) clients.client1.lastEpochs[partition] = 5
   })
   const after = run(model, ahead, ["ValidatePosition", { client: 1, partition }])
@@ -39,7 +39,7 @@ test.each([
   ["throws", "NullPointerException"],
 ])("%s: older metadata that lacks the known leader causes the error %s", (unlistedLeader, error) => {
   const model = clusterWith({ unlistedLeader })
-  const ahead = changed(model.initial, ({ clients: { client1 }, metadata }) => {
+  const ahead = applyEffect(model.initial, ({ clients: { client1 }, metadata }) => {
     Object.assign(client1 ?? {}, { stale: true })
     Object.assign(client1?.metadata?.partitions[partition] ?? {}, { leader: 2, leaderEpoch: 5 })
     Object.assign(metadata[3] ?? {}, { brokers: [1, 3] })
@@ -58,7 +58,7 @@ test.each([
   const cut = run(model, model.initial, ["CutLink", { from: "broker1", to: "broker2", inFlight: "kept" }], produce)
   const shrunk = goOn(model, cut, { hold: ({ action }) => action === "Consume" })
   // The consumer returns to the leader after metadata.max.age.ms.
-  const returned = changed(shrunk, ({ clients }) => {
+  const returned = applyEffect(shrunk, ({ clients }) => {
     delete clients.client1?.preferred[partition]
   })
   expect(goOn(model, returned).clients.client1?.positions[partition]).toBe(position)

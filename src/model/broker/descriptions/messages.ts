@@ -1,4 +1,4 @@
-import type { Message, Where } from "../../../engine/index.ts"
+import type { InFlightMessage, Where } from "../../../engine/index.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import type { Channels } from "../../network/state.ts"
 import type { ClientMessage, ControllerMessage, FetchMessage } from "../messages.ts"
@@ -18,7 +18,7 @@ export function newPartitionFilter(state: DataPlane, where: Where): PartitionFil
 export const describeDataMessages = (
   { fetchChannels, clientChannels }: DataPlane,
   isShown: PartitionFilter,
-): readonly Message[] =>
+): readonly InFlightMessage[] =>
   [fetchChannels, clientChannels].flatMap((channels) =>
     describeMessages<FetchMessage | ClientMessage>(channels, (message, between) =>
       "partition" in message && !isShown(message.partition)
@@ -31,7 +31,7 @@ export const describeDataMessages = (
 export const describeControllerMessages = (
   channels: Channels<ControllerMessage>,
   isShown: PartitionFilter,
-): readonly Message[] =>
+): readonly InFlightMessage[] =>
   describeMessages(channels, (message, { from, to }) => {
     if ("partition" in message && !isShown(message.partition)) return undefined
     const between = isResponse(message) ? { from: asController(from), to } : { from, to: asController(to) }

@@ -1,4 +1,4 @@
-import type { Happening, Message, Where } from "../../../engine/index.ts"
+import type { Happening, InFlightMessage, Where } from "../../../engine/index.ts"
 import { brokerIds, findShownPartitions } from "../../broker/descriptions/focus.ts"
 import { formatLeader } from "../../broker/descriptions/messages.ts"
 import { type Replica, replicaName } from "../../broker/index.ts"
@@ -9,7 +9,7 @@ import { versionAt } from "../metadata-log.ts"
 import type { KraftCluster } from "../state.ts"
 
 /** The new leader epochs and the deletions that replicas have not read yet, as messages from the controller. */
-export function describeUnreadMetadata(state: KraftCluster, where: Where): readonly Message[] {
+export function describeUnreadMetadata(state: KraftCluster, where: Where): readonly InFlightMessage[] {
   const { versions } = state.metadataLog
   return findShownPartitions(state, where).flatMap((partition) =>
     versions.slice(1).flatMap(({ offset, metadata }, index) => {

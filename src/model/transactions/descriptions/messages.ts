@@ -1,4 +1,4 @@
-import type { Arrow, Happening, Message } from "../../../engine/index.ts"
+import type { Arrow, Happening, InFlightMessage } from "../../../engine/index.ts"
 import type { BrokerId } from "../../broker/state.ts"
 import { isInFlight } from "../calls.ts"
 import type { TxnRequest } from "../requests.ts"
@@ -17,7 +17,7 @@ const receiverOf = (request: TxnRequest): string =>
   "partition" in request && request.kind !== "AddPartitionsToTxn" ? partitionLane(request.partition) : "coordinator"
 
 /** The requests whose senders no longer wait for a response. */
-export const lateMessages = (transactions: TransactionSetup, state: TransactionalView): readonly Message[] =>
+export const lateMessages = (transactions: TransactionSetup, state: TransactionalView): readonly InFlightMessage[] =>
   transactions.calls.late.flatMap((name) => {
     const call = state.calls[name]
     if (!isInFlight(call)) return []

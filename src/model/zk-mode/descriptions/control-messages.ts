@@ -1,4 +1,4 @@
-import type { Happening, Message, Step, Where } from "../../../engine/index.ts"
+import type { Happening, InFlightMessage, Step, Where } from "../../../engine/index.ts"
 import { describeRejections } from "../../broker/descriptions/deliveries.ts"
 import {
   asController,
@@ -19,7 +19,7 @@ import { metadataInZooKeeper } from "../metadata-in-zookeeper.ts"
 import type { ClusterState } from "../state.ts"
 
 /** The messages between controllers and brokers. */
-export function describeControlMessages(state: ClusterState, where: Where): readonly Message[] {
+export function describeControlMessages(state: ClusterState, where: Where): readonly InFlightMessage[] {
   const isShown = newPartitionFilter(state, where)
   return [
     ...describeControllerMessages(state.controllerRequestChannels, isShown),

@@ -1,4 +1,4 @@
-import type { Happening, Message, Step } from "../../../engine/index.ts"
+import type { Happening, InFlightMessage, Step } from "../../../engine/index.ts"
 import { brokerIds } from "../../broker/descriptions/focus.ts"
 import { formatLeader } from "../../broker/descriptions/messages.ts"
 import { type BrokerId, brokerProcess } from "../../broker/index.ts"
@@ -12,7 +12,7 @@ import { paths } from "../paths.ts"
 import type { ClusterState } from "../state.ts"
 
 /** What brokers write to ZooKeeper, and the watch events that they get. */
-export const describeSessionMessages = ({ zkChannels }: ClusterState): readonly Message[] =>
+export const describeSessionMessages = ({ zkChannels }: ClusterState): readonly InFlightMessage[] =>
   describeMessages(zkChannels, (message, between) => {
     if (message.kind === "WatchEvent")
       return { ...between, name: "watch event", content: message.event.path, isRoutine: true }

@@ -1,4 +1,4 @@
-import type { Message } from "../../../engine/index.ts"
+import type { InFlightMessage } from "../../../engine/index.ts"
 import { formatProcess } from "../../network/descriptions.ts"
 import { joinWithAnd } from "../../story-parts.ts"
 import type { ZkResult } from "../data/operations.ts"
@@ -8,7 +8,7 @@ import type { Notification, QuorumPacket } from "../peer/messages.ts"
 import { formatZxid } from "./words.ts"
 
 /** A message in words. Its name has what tells it from its neighbours: `ACK 1:3`. */
-export type MessageLabel = Pick<Message, "name" | "content">
+export type MessageLabel = Pick<InFlightMessage, "name" | "content">
 
 /** `DIFF 1:3`, `a request (getData /shared)`. The names of packets need no article. */
 export function formatLabel({ name, content }: MessageLabel): string {

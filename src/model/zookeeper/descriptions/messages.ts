@@ -1,4 +1,4 @@
-import type { Happening, Message } from "../../../engine/index.ts"
+import type { Happening, InFlightMessage } from "../../../engine/index.ts"
 import { describeMessages } from "../../network/descriptions.ts"
 import { type LinkName, linkName, splitLink } from "../../network/state.ts"
 import { counterOf } from "../data/zxid.ts"
@@ -10,7 +10,7 @@ import { formatLabel, labelNotification, labelPacket, labelSessionMessage, type 
 import { nameOf, renameServers, type ZkStepContext } from "./words.ts"
 
 /** The messages on their way. Only the requests of clients and their watch events are not routine. */
-export function listMessages(state: ZooKeeperState, serverLabel: string): readonly Message[] {
+export function listMessages(state: ZooKeeperState, serverLabel: string): readonly InFlightMessage[] {
   return [
     ...describeMessages(state.electionChannels, (vote, ends) => ({
       ...ends,

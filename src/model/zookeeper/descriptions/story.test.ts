@@ -4,15 +4,15 @@ import { describe, expect, test } from "vitest"
 import { systems } from "../../../../properties/systems.ts"
 import { sample } from "../../../../test/thorough.ts"
 import { readTrace } from "../../../formats/trace/read.ts"
-import { storyOf, type TraceStory } from "../../../formats/trace/story.ts"
-import { whereText } from "../../../formats/trace/where.ts"
+import { buildTimeline, type TraceTimeline } from "../../../formats/trace/story.ts"
+import { formatWhere } from "../../../formats/trace/where.ts"
 import { packageRoot } from "../../../support/package-root.ts"
 
 const folder = join(packageRoot, "traces")
 
-function storyIn(file: string): TraceStory {
+function storyIn(file: string): TraceTimeline {
   const { model, data, property } = readTrace(join(folder, file), systems)
-  return storyOf(model, { ...data, where: data.where ?? {}, property: property.name })
+  return buildTimeline(model, { ...data, where: data.where ?? {}, property: property.name })
 }
 
 /** Each line with the number of its last step, and then the place and the reasons. */
@@ -78,7 +78,7 @@ describe("the story of an ensemble", () => {
     for (const file of sample(files)) {
       const { where = {} } = readTrace(join(folder, "zookeeper", file), systems).data
       const { place } = storyIn(join("zookeeper", file))
-      expect(place, file).not.toBe(whereText(where))
+      expect(place, file).not.toBe(formatWhere(where))
       expect(place, file).not.toMatch(/undefined|NaN|\b\d{7}/)
     }
   })

@@ -1,6 +1,6 @@
 import type { Model, Step } from "../../../engine/model.ts"
 import { initialState } from "../../../engine/walk.ts"
-import { knownOptions } from "../../../support/known-options.ts"
+import { checkOptionNames } from "../../../support/known-options.ts"
 import type { Observer } from "./observer.ts"
 import { newStateFinder, type Possible } from "./possible-states.ts"
 
@@ -55,7 +55,7 @@ export function newFollower<S extends object, L>(
   observer: Observer<S, L>,
   options: FollowOptions = {},
 ): Follower<S, L> {
-  knownOptions("follow", options, { statesMax: true, linesMax: true, keepsSteps: true })
+  checkOptionNames("follow", options, { statesMax: true, linesMax: true, keepsSteps: true })
   const { statesMax = 20_000, linesMax = 20_000, keepsSteps = false } = options
   const finder = newStateFinder(model, observer, { keepsSteps })
   let states: readonly Possible<S>[] = [{ state: initialState(model), last: undefined }]

@@ -1,6 +1,6 @@
 import { sameData } from "../../../engine/data.ts"
 import type { Action, EnabledStep, Model, Step } from "../../../engine/model.ts"
-import { isEnabled, stepsOf, take } from "../../../engine/walk.ts"
+import { isEnabled, listSteps, take } from "../../../engine/walk.ts"
 import { functionOf } from "./function-action.ts"
 import { type HashOf, newHash } from "./hash.ts"
 import type { Care, Observer, ShownStep } from "./observer.ts"
@@ -59,7 +59,8 @@ export function newStateFinder<S extends object, L>(
       for (const step of observer.hidden(line, state, care))
         yield { ...step, definition: actionNamed(byName, step.action) }
     for (const definition of hidden)
-      for (const step of stepsOf(definition, state)) if (observer.helps?.(line, state, step, care) !== false) yield step
+      for (const step of listSteps(definition, state))
+        if (observer.helps?.(line, state, step, care) !== false) yield step
   }
 
   function* afterHidden(before: Possible<S>, line: L, index: number, care: Care): Iterable<Possible<S>> {

@@ -1,4 +1,4 @@
-import { isMap, listed, textOf } from "../../../support/text.ts"
+import { formatData, formatList, isMap } from "../../../support/text.ts"
 import type { History, LeftOut } from "../read/history.ts"
 import { logsIn } from "./logs.ts"
 import { isOfClient, type Numbered, operationOf } from "./operation.ts"
@@ -30,7 +30,7 @@ function* clientOperationsIn(source: History): Iterable<Numbered> {
 function namingOthers(file: History): History {
   const others = new Set<string>()
   const leftOut = (): LeftOut => ({
-    what: `the operations of ${listed([...others].slice(0, 5))}${others.size > 5 ? ", among others" : ""}`,
+    what: `the operations of ${formatList([...others].slice(0, 5))}${others.size > 5 ? ", among others" : ""}`,
     why: "Only numbered processes are Jepsen clients.",
   })
   return {
@@ -38,7 +38,7 @@ function namingOthers(file: History): History {
     *events(isWanted) {
       for (const event of file.events(isWanted)) {
         const { data } = event
-        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") others.add(textOf(data.process))
+        if (isMap(data) && !isOfClient(data) && data.process !== "nemesis") others.add(formatData(data.process))
         yield event
       }
     },

@@ -1,4 +1,4 @@
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import { badHistory, type History, type LeftOut, type NumberedEvent } from "../read/history.ts"
 import { remembered } from "../read/remembered.ts"
 import { listWorkload } from "./lists.ts"
@@ -88,7 +88,7 @@ function newTally(): Tally {
       [...counts].map(([kind, names]) => {
         const all = [...names.values()].reduce((sum, count) => sum + count, 0)
         const each = [...names].map(([f, count]) => `${count} ${f}`).join(", ")
-        return { what: `${counted(all, "operation")} (${each})`, why: kinds[kind] }
+        return { what: `${formatCount(all, "operation")} (${each})`, why: kinds[kind] }
       }),
   }
 }

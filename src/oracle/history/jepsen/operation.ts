@@ -1,7 +1,7 @@
 import * as z from "zod"
-import { dotted } from "../../../support/problem.ts"
+import { formatPath } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"
-import { check } from "../../../support/validate.ts"
+import { validateData } from "../../../support/validate.ts"
 import { label } from "../read/event-fields.ts"
 import { badHistory, type History } from "../read/history.ts"
 
@@ -42,9 +42,9 @@ export function isJepsenOperation(data: unknown): boolean {
 export function operationOf(source: History, data: unknown, number: number): JepsenOperation {
   if (isMap(data) && hasType(data) && typeof data.f === "string" && Number.isSafeInteger(data.process))
     return { ...data, process: String(data.process) } as JepsenOperation
-  const operation = check(jepsenOperation, data)
+  const operation = validateData(jepsenOperation, data)
   if (operation.ok) return operation.value
-  const says = operation.mistakes.map(({ path, says: what }) => `${dotted(path)}: ${what}`.replace(/^: /, ""))
+  const says = operation.mistakes.map(({ path, says: what }) => `${formatPath(path)}: ${what}`.replace(/^: /, ""))
   throw badHistory(source, number, says.join("; "))
 }
 

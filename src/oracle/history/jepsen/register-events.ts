@@ -1,4 +1,4 @@
-import { counted, cut, isMap, textOf } from "../../../support/text.ts"
+import { formatCount, formatData, isMap, truncateLine } from "../../../support/text.ts"
 import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
 import { isOfClient, type JepsenOperation, operationOf } from "./operation.ts"
 import { isPair, type RegisterShape, unwrapped } from "./register-shape.ts"
@@ -43,13 +43,16 @@ export function registersIn(source: History, shape: RegisterShape): History {
 }
 
 const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
-  what: `${f}, in ${counted(times, "request")}`,
+  what: `${f}, in ${formatCount(times, "request")}`,
   why: "Quorate does not know this operation. If it changes a register, a violation may be a false positive.",
 })
 
 function noteOf(data: unknown): object {
   const { process, f, value = null } = isMap(data) ? data : {}
-  return { type: "note", text: cut([process, f, ...(value === null ? [] : [value])].map(textOf).join(" "), 100) }
+  return {
+    type: "note",
+    text: truncateLine([process, f, ...(value === null ? [] : [value])].map(formatData).join(" "), 100),
+  }
 }
 
 /** Our own format takes "4" for 4. To Jepsen they differ, and a store that mixes them up has a bug. */
@@ -60,7 +63,7 @@ const datum = (value: unknown): unknown =>
 function requestOf({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
   if (shape.hasKeys && !isPair(value)) return undefined
   const [name, data] = unwrapped(value, shape)
-  const key = name === undefined ? undefined : textOf(name)
+  const key = name === undefined ? undefined : formatData(name)
   if (f === "read") return { process, type, f, key }
   if (f === "write") return { process, type, f, key, value: datum(data) }
   return f === "cas" && isPair(data)

@@ -1,4 +1,4 @@
-import { counted, listed } from "../../../support/text.ts"
+import { formatCount, formatList } from "../../../support/text.ts"
 import type { Line, Operation } from "../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "./events.ts"
 
@@ -19,7 +19,7 @@ export function textOf(
 }
 
 const namesIn = (names: readonly string[] = []): string =>
-  names.length === 0 || names.length > 5 ? counted(names.length, "partition") : listed(names)
+  names.length === 0 || names.length > 5 ? formatCount(names.length, "partition") : formatList(names)
 
 const noticeText = ({ f, generation }: KafkaEvent): string =>
   generation === undefined ? f : `${f} in generation ${generation}`
@@ -61,7 +61,7 @@ function requestText(event: KafkaEvent): string {
 function produceText({ partition, value, values = [], acks, producer, sequence, input }: KafkaEvent): string {
   const numbers = producer && sequence !== undefined ? `, epoch ${producer.epoch}, sequence ${sequence}` : ""
   const source = input === undefined ? "" : `, derived from offset ${input.offset} of ${input.partition}`
-  return `sends ${value ?? listed(values)} to ${partition} with acks=${acks}${numbers}${source}`
+  return `sends ${value ?? formatList(values)} to ${partition} with acks=${acks}${numbers}${source}`
 }
 
 function answerText({ event, request }: Line<KafkaEvent>, focus?: Focus): string {

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { nearest, suggestion } from "../../../support/nearest.ts"
+import { findNearest, formatSuggestion } from "../../../support/nearest.ts"
 import { common, label, type Operations } from "./event-fields.ts"
 import { newFieldReader } from "./field-reader.ts"
 import { badHistory, type History, type LeftOut } from "./history.ts"
@@ -70,7 +70,7 @@ export function newEventReader<E extends HistoryEvent>(
   const unknown = new Set<string>()
 
   function refuseName(f: string | undefined, all: readonly string[], what: string, number: number): never {
-    const found = f === undefined ? ", and it is missing" : `, found ${f}${suggestion(f, all)}`
+    const found = f === undefined ? ", and it is missing" : `, found ${f}${formatSuggestion(f, all)}`
     throw badHistory(history, number, `f: expected ${what}${found}`)
   }
 
@@ -86,7 +86,8 @@ export function newEventReader<E extends HistoryEvent>(
     if (f === undefined) return refuseName(f, released, "an operation", number)
     const schema = named(operations, f)?.request
     if (schema !== undefined) return fields.tolerantly(schema, data, number, f, "request") as E | undefined
-    if (!unknown.has(f) && nearest(f, released) !== undefined) return refuseName(f, released, "an operation", number)
+    if (!unknown.has(f) && findNearest(f, released) !== undefined)
+      return refuseName(f, released, "an operation", number)
     unknown.add(f)
     const meant = misses.operation(f)
     fields.strictly(common, data, number)

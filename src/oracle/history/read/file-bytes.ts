@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, openSync, statSync } from "node:fs"
 import { isNativeError } from "node:util/types"
 import { QuorateError } from "../../../support/errors.ts"
-import { readSome, reason } from "../../../support/file.ts"
+import { describeFileError, readSome } from "../../../support/file.ts"
 import { spooled } from "./spool.ts"
 
 const pieceBytes = 2 ** 16
@@ -53,6 +53,6 @@ function attempt<T>(path: string, action: () => T): T {
     return action()
   } catch (error) {
     if (!(isNativeError(error) && "code" in error)) throw error
-    throw new QuorateError("FILE", `${path}: ${reason(error)}`, { cause: error })
+    throw new QuorateError("FILE", `${path}: ${describeFileError(error)}`, { cause: error })
   }
 }

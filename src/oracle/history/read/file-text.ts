@@ -1,6 +1,6 @@
 import { isAscii } from "node:buffer"
 import { TextDecoder } from "node:util"
-import { encodingOf } from "../../../support/encoding.ts"
+import { detectEncoding } from "../../../support/encoding.ts"
 import { bytesOfFile } from "./file-bytes.ts"
 import { unpacked, verify } from "./gunzip.ts"
 import { BadText, ReadingStopped } from "./limits.ts"
@@ -36,7 +36,7 @@ function* decoded(pieces: Iterable<Uint8Array>): Iterable<string> {
   let isWithin = false
   for (const piece of pieces) {
     const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length)
-    decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true, ignoreBOM: true })
+    decoder ??= new TextDecoder(detectEncoding(bytes), { fatal: true, ignoreBOM: true })
     const isPlain = !isWithin && decoder.encoding === "utf-8" && isAscii(bytes)
     isWithin = (bytes.at(-1) ?? 0) > 0x7f
     const text = isPlain ? bytes.toString("latin1") : decodedBy(decoder, bytes)

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { knownOptions } from "../../../support/known-options.ts"
+import { checkOptionNames } from "../../../support/known-options.ts"
 import { edn, isEdn } from "../jepsen/edn.ts"
 import { jepsenHistory } from "../jepsen/import.ts"
 import { isJepsenOperation } from "../jepsen/operation.ts"
@@ -27,7 +27,7 @@ type Text = () => Iterable<string>
 
 /** Reads a history from a file, a pipe, or standard input (`-`). It may have one event per line, or an array of events. */
 export function historyInFile(path: string, options: HistoryFileOptions = {}): History {
-  const { format, shouldStop = () => false } = knownOptions("historyInFile", options, {
+  const { format, shouldStop = () => false } = checkOptionNames("historyInFile", options, {
     format: true,
     shouldStop: true,
   })

@@ -1,6 +1,6 @@
 import * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
-import { cut } from "../../../support/text.ts"
+import { truncateLine } from "../../../support/text.ts"
 import { parsedFields } from "./fields.ts"
 import { eventsOfLines } from "./json-lines.ts"
 import { remembered } from "./remembered.ts"
@@ -81,7 +81,7 @@ const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: num
 
 /** The rejection of a history because of one event. */
 export const badHistory = (history: Pick<History, "name" | "counts">, number: number, says: string): QuorateError =>
-  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${cut(says, 1000)}`)
+  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${truncateLine(says, 1000)}`)
 
 /** Reads the header, which says what kind of history follows. */
 export function headerOf(history: History): Header {

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { grouped } from "../../../support/text.ts"
+import { formatNumber } from "../../../support/text.ts"
 import type { NumberedEvent } from "./history.ts"
 import { isUnclosed, parsedLine } from "./json.ts"
 import { BadText } from "./limits.ts"
@@ -24,7 +24,7 @@ export function* eventsOfLines(
     for (const line of lines) {
       if (typeof line === "string" && line.trim() === "") {
         blanks += line.length + 1
-        if (blanks > blanksMax) throw new BadText(`found more than ${grouped(blanksMax)} blanks in a row`)
+        if (blanks > blanksMax) throw new BadText(`found more than ${formatNumber(blanksMax)} blanks in a row`)
       } else {
         if (open !== undefined) throw open.error
         blanks = 0

@@ -1,5 +1,5 @@
 import type * as z from "zod"
-import { itemAt, type Shape, shapeOf } from "../../../support/shape.ts"
+import { itemAt, type SchemaShape, shapeOf } from "../../../support/shape.ts"
 import { isMap } from "../../../support/text.ts"
 
 /** Returns the data itself if it needs no correction, and else a copy. */
@@ -11,13 +11,14 @@ type Correction = (data: unknown) => unknown
  */
 export const correctionFor = (schema: z.ZodType): Correction => correctionOf([shapeOf(schema)], false)
 
-const branchesOf = (shape: Shape): readonly Shape[] => (shape.anyOf ?? shape.oneOf)?.flatMap(branchesOf) ?? [shape]
+const branchesOf = (shape: SchemaShape): readonly SchemaShape[] =>
+  (shape.anyOf ?? shape.oneOf)?.flatMap(branchesOf) ?? [shape]
 
-const ofType = (shapes: readonly Shape[], ...types: readonly string[]): readonly Shape[] =>
+const ofType = (shapes: readonly SchemaShape[], ...types: readonly string[]): readonly SchemaShape[] =>
   shapes.filter(({ type }) => [type].flat().some((one) => types.includes(one as string)))
 
 /** For a place where any of these shapes may stand. */
-function correctionOf(alternatives: readonly Shape[], isOptional: boolean): Correction {
+function correctionOf(alternatives: readonly SchemaShape[], isOptional: boolean): Correction {
   const shapes = alternatives.flatMap(branchesOf)
   const takesNull = ofType(shapes, "null").length > 0 || (!isOptional && shapes.some(({ type }) => type === undefined))
   const inText = textCorrection(shapes)
@@ -32,7 +33,7 @@ function correctionOf(alternatives: readonly Shape[], isOptional: boolean): Corr
   }
 }
 
-function textCorrection(shapes: readonly Shape[]): ((text: string) => unknown) | undefined {
+function textCorrection(shapes: readonly SchemaShape[]): ((text: string) => unknown) | undefined {
   const texts = ofType(shapes, "string")
   const takesAnyText = texts.some((one) => one.pattern === undefined && one.enum === undefined)
   if (takesAnyText || ofType(shapes, "integer", "number").length === 0) return undefined
@@ -42,7 +43,7 @@ function textCorrection(shapes: readonly Shape[]): ((text: string) => unknown) |
     !/^-?\d+$/.test(text) || words.includes(text) || patterns.some((one) => one.test(text)) ? text : Number(text)
 }
 
-function listCorrection(shapes: readonly Shape[]): ((list: readonly unknown[]) => unknown) | undefined {
+function listCorrection(shapes: readonly SchemaShape[]): ((list: readonly unknown[]) => unknown) | undefined {
   if (shapes.length === 0) return undefined
   const at = (index: number): Correction =>
     correctionOf(
@@ -64,7 +65,9 @@ function listCorrection(shapes: readonly Shape[]): ((list: readonly unknown[]) =
   }
 }
 
-function mapCorrection(shapes: readonly Shape[]): ((map: Readonly<Record<string, unknown>>) => unknown) | undefined {
+function mapCorrection(
+  shapes: readonly SchemaShape[],
+): ((map: Readonly<Record<string, unknown>>) => unknown) | undefined {
   if (shapes.length === 0) return undefined
   const fields = new Map<string, Correction>()
   for (const name of shapes.flatMap(({ properties = {} }) => Object.keys(properties))) {

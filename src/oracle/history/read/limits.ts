@@ -1,4 +1,4 @@
-import { grouped } from "../../../support/text.ts"
+import { formatNumber } from "../../../support/text.ts"
 
 /** Says why a text cannot be read. The caller adds the file and the line to the message. */
 export class BadText extends Error {}
@@ -30,7 +30,7 @@ export function* paced<T>(items: readonly T[], shouldStop: () => boolean): Itera
 /** Limits of one event. They leave room for a read of a million records, and keep memory and stack from running out. */
 export const limits = { characters: 64_000_000, items: 5_000_000, names: 500_000, depth: 500 } as const
 
-export const tooLong = (): BadText => new BadText(`found no end within ${grouped(limits.characters)} characters`)
+export const tooLong = (): BadText => new BadText(`found no end within ${formatNumber(limits.characters)} characters`)
 
 /** How large an event is, as far as it was read. */
 export interface Size {
@@ -43,6 +43,6 @@ export interface Size {
 /** `depth` counts the brackets that are open. */
 export function checkSize({ items, names }: Size, depth: number): void {
   if (depth > limits.depth) throw new BadText(`found more than ${limits.depth} levels of nesting`)
-  if (items > limits.items) throw new BadText(`found more than ${grouped(limits.items)} items; split a long read`)
-  if (names > limits.names) throw new BadText(`found more than ${grouped(limits.names)} maps and keys`)
+  if (items > limits.items) throw new BadText(`found more than ${formatNumber(limits.items)} items; split a long read`)
+  if (names > limits.names) throw new BadText(`found more than ${formatNumber(limits.names)} maps and keys`)
 }

@@ -1,7 +1,7 @@
 import type * as z from "zod"
-import { dotted, type Path } from "../../../support/problem.ts"
+import { type DataPath, formatPath } from "../../../support/problem.ts"
 import { isMap } from "../../../support/text.ts"
-import { check } from "../../../support/validate.ts"
+import { validateData } from "../../../support/validate.ts"
 
 /** Why data does not fit a schema. */
 export interface Misfit {
@@ -16,9 +16,9 @@ export const misfit = (schema: z.ZodType, data: unknown, first: Misfit["path"]):
   success: false,
   path: first,
   says(...within) {
-    const result = check(schema, excerpt(data, first))
+    const result = validateData(schema, excerpt(data, first))
     return (result.ok ? [] : result.mistakes)
-      .map(({ path, says }) => [dotted([...within, ...pathInWhole(path, first)]), says].filter(Boolean).join(": "))
+      .map(({ path, says }) => [formatPath([...within, ...pathInWhole(path, first)]), says].filter(Boolean).join(": "))
       .join("; ")
   },
 })
@@ -36,7 +36,7 @@ function excerpt(data: unknown, [key, ...rest]: Misfit["path"]): unknown {
   return Array.isArray(data) ? data.slice(start, start + itemsMax).map((item, at) => part(item, start + at)) : data
 }
 
-function pathInWhole([key, ...rest]: Path, [first, ...others]: Misfit["path"]): Path {
+function pathInWhole([key, ...rest]: DataPath, [first, ...others]: Misfit["path"]): DataPath {
   if (key === undefined) return []
   const place = typeof key === "number" ? key + startAt(first) : key
   return [place, ...(place === first ? pathInWhole(rest, others) : rest)]

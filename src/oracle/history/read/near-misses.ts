@@ -1,6 +1,6 @@
 import { cached } from "../../../support/collections.ts"
-import { plain } from "../../../support/nearest.ts"
-import { distance } from "../../../support/similar-names.ts"
+import { normaliseName } from "../../../support/nearest.ts"
+import { editDistance } from "../../../support/similar-names.ts"
 import type { Events } from "./event-reader.ts"
 import type { Unused } from "./unused.ts"
 
@@ -10,11 +10,11 @@ const sorted = (word: string): string => [...word].sort().join("")
 
 /** Stricter than a suggestion, because a recorder may have names of its own: one wrong letter, or two that are swapped. */
 function misspelt(name: string, known: readonly string[]): string | undefined {
-  const word = plain(name)
+  const word = normaliseName(name)
   return known.find((one) => {
-    const other = plain(one)
+    const other = normaliseName(one)
     if (other.length < 4 || Math.abs(word.length - other.length) > 2) return word === other
-    return distance(word, other) <= (other.length >= 9 || sorted(word) === sorted(other) ? 2 : 1)
+    return editDistance(word, other) <= (other.length >= 9 || sorted(word) === sorted(other) ? 2 : 1)
   })
 }
 

@@ -2,7 +2,7 @@ import { appendFileSync, closeSync, mkdtempSync, openSync, readSync, rmSync } fr
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
-import { reason } from "../../../support/file.ts"
+import { describeFileError } from "../../../support/file.ts"
 import { remembered } from "./remembered.ts"
 
 /** More than this goes to a temporary file. */
@@ -55,7 +55,7 @@ function onDisk<T>(action: () => T): T {
   try {
     return action()
   } catch (error) {
-    const says = `a long history from a pipe cannot be kept there: ${reason(error)}; name a file, or set TMPDIR`
+    const says = `a long history from a pipe cannot be kept there: ${describeFileError(error)}; name a file, or set TMPDIR`
     throw new QuorateError("FILE", `${tmpdir()}: ${says}`, { cause: error })
   }
 }

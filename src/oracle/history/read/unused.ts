@@ -1,4 +1,4 @@
-import { counted, cut } from "../../../support/text.ts"
+import { formatCount, truncateLine } from "../../../support/text.ts"
 import type { LeftOut } from "./history.ts"
 
 /** Counts the parts of a history that the reader does not pass on. */
@@ -23,12 +23,12 @@ export function newUnused(): Unused {
     },
     leftOut: () => [
       ...[...kinds.values()].map(({ what, unit, why, times }) => ({
-        what: `${cut(what, 100)}, in ${counted(times, unit)}`,
+        what: `${truncateLine(what, 100)}, in ${formatCount(times, unit)}`,
         why,
       })),
       ...(others === 0
         ? []
-        : [{ what: `more, in ${counted(others, "event")}`, why: "There are too many kinds to list." }]),
+        : [{ what: `more, in ${formatCount(others, "event")}`, why: "There are too many kinds to list." }]),
     ],
   }
 }

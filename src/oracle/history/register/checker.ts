@@ -1,5 +1,5 @@
 import type { Draft } from "immer"
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import type { Checked, Checker, Surroundings } from "../checker.ts"
 import type { LeftOut } from "../read/history.ts"
 import type { Line } from "../read/line.ts"
@@ -73,7 +73,7 @@ export function newRegisterChecker(
 }
 
 const doubts = (count: number): LeftOut => ({
-  what: `the failure of ${counted(count, "write")}`,
+  what: `the failure of ${formatCount(count, "write")}`,
   why: "After a timeout or a lost connection, it is unknown whether a write took effect.",
 })
 

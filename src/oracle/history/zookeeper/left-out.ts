@@ -1,4 +1,4 @@
-import { counted } from "../../../support/text.ts"
+import { formatCount } from "../../../support/text.ts"
 import type { LeftOut } from "../read/history.ts"
 import type { Line } from "../read/line.ts"
 import { meaningOf, withoutPath } from "./errors.ts"
@@ -35,7 +35,7 @@ function errorsIn(lines: Lines): readonly LeftOut[] {
   const unnamed = times.get(undefined) ?? 0
   return [
     ...[...byName].map(([name, count]) => ({
-      what: `${name === "" ? "other errors" : `the error ${name}`}, in ${counted(count, "response")}`,
+      what: `${name === "" ? "other errors" : `the error ${name}`}, in ${formatCount(count, "response")}`,
       why:
         meaningOf(name) === undefined
           ? "Quorate does not know it, so the request may or may not have taken effect."
@@ -43,7 +43,7 @@ function errorsIn(lines: Lines): readonly LeftOut[] {
     })),
     ...some(
       unnamed,
-      `${counted(unnamed, "failure")} without an error`,
+      `${formatCount(unnamed, "failure")} without an error`,
       "The request changed nothing. The history does not say why.",
     ),
   ]
@@ -52,13 +52,13 @@ function errorsIn(lines: Lines): readonly LeftOut[] {
 function eventsIn(lines: Lines): readonly LeftOut[] {
   const first = lines.findIndex(({ event }) => event.type === "invoke" && event.watch !== undefined)
   const { length } = lines.slice(0, first === -1 ? undefined : first).filter(({ event }) => event.f === "watch")
-  return some(length, `${counted(length, "event")} of watches`, "No earlier read says whether it sets a watch.")
+  return some(length, `${formatCount(length, "event")} of watches`, "No earlier read says whether it sets a watch.")
 }
 
 function expiriesIn(lines: Lines): readonly LeftOut[] {
   const { length } = lines.filter(({ event }) => event.f === "expired")
   const why = "A leader that was replaced may announce an expiry that has not happened yet."
-  return some(length, `when the nodes of ${counted(length, "expired session")} were deleted`, why)
+  return some(length, `when the nodes of ${formatCount(length, "expired session")} were deleted`, why)
 }
 
 function roundedIn(lines: Lines): readonly LeftOut[] {
@@ -70,7 +70,7 @@ function roundedIn(lines: Lines): readonly LeftOut[] {
   )
   return some(
     length,
-    `large numbers in ${counted(length, "response")}`,
+    `large numbers in ${formatCount(length, "response")}`,
     "They have lost precision. Write them as strings.",
   )
 }
@@ -81,7 +81,7 @@ function ownersIn(lines: Lines): readonly LeftOut[] {
   const { length } = lines.filter(({ event }) => statsIn(event).some(isOwned))
   return some(
     length,
-    `the owner of an ephemeral node, in ${counted(length, "response")}`,
+    `the owner of an ephemeral node, in ${formatCount(length, "response")}`,
     "No connect operation records a session id.",
   )
 }
@@ -94,6 +94,6 @@ function lastReadsIn(lines: Lines): readonly LeftOut[] {
     if (request?.event.final === true && (event.type === "ok" || meaningOf(event.error ?? "") === "NoNode"))
       open.delete(request.event.path)
   const [first, ...others] = open
-  const all = others.length === 0 ? first : `${first} and ${counted(others.length, "other node")}`
+  const all = others.length === 0 ? first : `${first} and ${formatCount(others.length, "other node")}`
   return some(open.size, `the last read of ${all}`, "It has no response, so what was lost at the end is not detected.")
 }

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../support/collections.ts"
+import { groupBy } from "../../../../support/collections.ts"
 import type { Limits, LockEvents } from "./events.ts"
 import { isReleased, type Term, type Work } from "./terms.ts"
 
@@ -49,7 +49,7 @@ export const isReal = ({ count, from, to }: Omit<Overlap, "terms">): boolean =>
 
 /** The number of reports in terms that are long enough to show a real overlap. */
 export const checkableIn = (work: readonly Work[]): number =>
-  [...groupedBy(work, ({ term }) => term).values()]
+  [...groupBy(work, ({ term }) => term).values()]
     .filter(([, ...later]) => isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }))
     .flat().length
 

@@ -1,4 +1,4 @@
-import { listed } from "../../../../support/text.ts"
+import { formatList } from "../../../../support/text.ts"
 import type { Outcome } from "../../core/outcome.ts"
 import type { LockProperty } from "../types.ts"
 import type { Limits, LockEvents } from "./events.ts"
@@ -27,7 +27,7 @@ export const secondsText = (seconds: number): string => `${Number(seconds.toFixe
 
 function ofOverlap({ terms, from, to }: Overlap, events: LockEvents, limits: Limits): Finding | undefined {
   const names = terms.map(({ instance }) => instance).sort()
-  const says = `${listed(names)} both lead for ${secondsText(to - from)}`
+  const says = `${formatList(names)} both lead for ${secondsText(to - from)}`
   const robbed = terms.find((term) => term.deletedBy && isReleased(term, from))
   if (robbed)
     return {

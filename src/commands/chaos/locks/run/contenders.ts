@@ -1,7 +1,7 @@
 import { cached } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
-import { printable } from "../../../../support/printable.ts"
-import { cut, textOf } from "../../../../support/text.ts"
+import { escapeControlCharacters } from "../../../../support/printable.ts"
+import { formatData, truncateLine } from "../../../../support/text.ts"
 import { startFunction } from "../../core/in-function.ts"
 import { startProcess } from "../../core/in-process.ts"
 import type { Host, Running } from "../../core/launch.ts"
@@ -111,12 +111,12 @@ export class Contenders extends Supervisor<Supervised> {
     const last = journal.events.report.at(-1)
     const isExact =
       typeof given === "number" ? Number.isSafeInteger(given) : /^(-?\d+|0x[\da-f]+)$/i.test(`${given ?? 0}`)
-    if (!isExact) this.#refuse(`expected an exact whole number as the fencing token, found ${textOf(given)}`)
+    if (!isExact) this.#refuse(`expected an exact whole number as the fencing token, found ${formatData(given)}`)
     else if (last?.instance !== instance || journal.now - last.at >= resolutionSeconds)
       this.#onReport({ instance, token: given === undefined || given === null ? undefined : BigInt(`${given}`) })
   }
 
   #refuse(message: string): void {
-    this.#stage.fail(new QuorateError("USAGE", printable(cut(message, 400))))
+    this.#stage.fail(new QuorateError("USAGE", escapeControlCharacters(truncateLine(message, 400))))
   }
 }

@@ -1,5 +1,5 @@
 import { type EnsembleOptions, startEnsemble } from "../../../../serve/index.ts"
-import { counted } from "../../../../support/text.ts"
+import { formatCount } from "../../../../support/text.ts"
 import type { Order, Outcome } from "../../core/outcome.ts"
 import { Recorder } from "../../core/recorder.ts"
 import { withScene } from "../../core/scene.ts"
@@ -61,7 +61,7 @@ async function playOn(stage: LockStage, { plan, onStep, onStall }: Order<LockRun
     onStep(
       events.up.length === 0
         ? `waiting up to ${setup.startTimeout} s for the application to connect`
-        : `${counted(events.fault.length, "fault")}, ${counted(events.report.length, "report")}`,
+        : `${formatCount(events.fault.length, "fault")}, ${formatCount(events.report.length, "report")}`,
     )
     const breach = onStall && !hasStalled && !played.breach && judged(hasty(stage.limits())).breach
     if (breach) onStall({ ...played, breach: { ...breach, mustRepeat: true } })

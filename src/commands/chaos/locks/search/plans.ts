@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import { groupedBy } from "../../../../support/collections.ts"
+import { groupBy } from "../../../../support/collections.ts"
 import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"
 import type { LockFault, LockFaultKind, LockTrigger } from "../types.ts"
@@ -38,7 +38,7 @@ export function stepsIn({ request, fault }: LockEvents): readonly LockTrigger[] 
   const later = request.filter(({ number }) => number > (fault.at(-1)?.number ?? -1))
   return [2, 1].flatMap((from) => {
     const own = later.filter(({ slot }) => slot === from)
-    const alike = groupedBy(own.entries(), ([index, { api, path, error, hasLed }]) =>
+    const alike = groupBy(own.entries(), ([index, { api, path, error, hasLed }]) =>
       [own[index - 1]?.api, api, path?.replace(/[^/]*\d[^/]*/g, "*"), error, hasLed].join(),
     )
     return [...alike.values()].map(([[index, { api, hasLed }]]) => ({

@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import { counted } from "../../../../support/text.ts"
+import { formatCount } from "../../../../support/text.ts"
 import type { Job } from "../../core/outcome.ts"
 import type { Agenda } from "../../core/search.ts"
 import { lockFaults } from "../catalogue.ts"
@@ -56,7 +56,7 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
   get notes(): readonly string[] {
     const { length } = this.#queue
     return length > 0
-      ? [`The sweep is incomplete: ${counted(length, "plan")} did not run. Raise --runs or --budget`]
+      ? [`The sweep is incomplete: ${formatCount(length, "plan")} did not run. Raise --runs or --budget`]
       : []
   }
 

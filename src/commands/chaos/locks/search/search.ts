@@ -1,4 +1,4 @@
-import { counted } from "../../../../support/text.ts"
+import { formatCount } from "../../../../support/text.ts"
 import type { Trial } from "../../core/confirm.ts"
 import { type Failed, hasPassed } from "../../core/outcome.ts"
 import { Search } from "../../core/search.ts"
@@ -61,7 +61,7 @@ export class LockSearch extends Search<LockSetup, LockRun> {
         'To check fencing tokens, report them, as in {"quorate":"leading","token":7}',
       gap > session / 2 &&
         `Reports were up to ${secondsText(gap)} apart, which hides shorter overlaps. Report more often, and flush the output`,
-      this.#missed > 0 && `Skipped ${counted(this.#missed, "fault")} at requests that did not come again`,
+      this.#missed > 0 && `Skipped ${formatCount(this.#missed, "fault")} at requests that did not come again`,
     ].filter((note) => note !== false)
   }
 }

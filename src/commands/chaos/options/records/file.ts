@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer"
 import { cached } from "../../../../support/collections.ts"
-import { readBytes, textOf } from "../../../../support/file.ts"
-import { list } from "../../../../support/nearest.ts"
-import { refusal } from "../../../../support/problem.ts"
+import { decodeFile, readBytes } from "../../../../support/file.ts"
+import { joinTruncated } from "../../../../support/nearest.ts"
+import { inputError } from "../../../../support/problem.ts"
 import { recordsMax } from "../schema.ts"
 import type { InputRecord } from "../types.ts"
 import { containerAt } from "./json-text.ts"
@@ -30,7 +30,7 @@ export function readRecords(file: string, note: Note): Records {
   const raw = isUtf8(bytes) ? "" : Buffer.from(bytes).toString("latin1")
   return /^\{"topic":"[^"]*","partition":/m.test(raw)
     ? recordsIn(entriesIn(raw.replace(/^\xef\xbb\xbf/, ""), file), file, note, "latin1")
-    : recordsIn(entriesIn(textOf(bytes, file), file), file, note)
+    : recordsIn(entriesIn(decodeFile(bytes, file), file), file, note)
 }
 
 /** Gives each note once, with the lines that it applies to. */
@@ -55,12 +55,12 @@ export function recordsIn(
       source.note('sent whole, as the value. To give a key, write {"key":…,"value":…}')
     if (records.length > recordsMax) source.refuse(`expected at most ${recordsMax} records. A few dozen are enough`)
   }
-  for (const [says, lines] of notes) note(`${file}, line ${list([...lines].map(String), 3)}: ${says}`)
+  for (const [says, lines] of notes) note(`${file}, line ${joinTruncated([...lines].map(String), 3)}: ${says}`)
   return records.length > 0 ? records : refuse(file, 1, "expected records, found none")
 }
 
 function refuse(file: string, line: number, says: string): never {
-  throw refusal("BAD_SPEC", file, [{ line, column: 1, says }])
+  throw inputError("BAD_SPEC", file, [{ line, column: 1, says }])
 }
 
 const breaksIn = (text: string): number => text.split("\n").length - 1

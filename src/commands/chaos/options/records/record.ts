@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer"
-import { suggestion } from "../../../../support/nearest.ts"
-import { cut } from "../../../../support/text.ts"
+import { formatSuggestion } from "../../../../support/nearest.ts"
+import { truncateLine } from "../../../../support/text.ts"
 import type { InputRecord } from "../types.ts"
 import { itemsIn, membersIn, unquoted } from "./json-text.ts"
 
@@ -47,7 +47,8 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
   const { note, refuse } = source
   const unused = [...fields.keys()].filter((name) => !ownFields.includes(name))
   const unknown = unused.find((name) => !dumpFields.includes(name))
-  if (unknown !== undefined) refuse(`expected a known key, found ${cut(unknown, 60)}${suggestion(unknown, ownFields)}`)
+  if (unknown !== undefined)
+    refuse(`expected a known key, found ${truncateLine(unknown, 60)}${formatSuggestion(unknown, ownFields)}`)
   if (unused.length > 0) note(`not used: ${unused.join(", ")}`)
   if (!fields.has("value") && !fields.has("valueBase64")) refuse("expected value or valueBase64")
   function data(name: string): RecordData {
@@ -59,7 +60,7 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
   }
   function word(name: string): Readonly<Record<string, string>> {
     const json = fields.get(name) ?? "null"
-    if (/^(""|[[{])/.test(json)) refuse(`${name}: expected text that is not empty, found ${cut(json, 60)}`)
+    if (/^(""|[[{])/.test(json)) refuse(`${name}: expected text that is not empty, found ${truncateLine(json, 60)}`)
     return json === "null" ? {} : { [name]: unquoted(json) }
   }
   const pairs = Object.entries({ headers: dataIn, headersBase64: bytesIn }).flatMap(([field, read]) =>
@@ -80,7 +81,8 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
 
 /** Takes `{"a":"1"}` and `[{"key":"a","value":"1"}]`, and kcat's `["a","1"]` and `{"a":["1"]}`. */
 function headersIn(json: string, { refuse }: RecordSource): readonly (readonly [name: string, json: string])[] {
-  const wrong = (): never => refuse(`headers: expected names and values such as {"a":"1"}, found ${cut(json, 60)}`)
+  const wrong = (): never =>
+    refuse(`headers: expected names and values such as {"a":"1"}, found ${truncateLine(json, 60)}`)
   if (json === "null") return []
   if (json.startsWith("{"))
     return membersIn(json).flatMap(([name, value]) =>
@@ -105,5 +107,5 @@ function bytesIn(json: string, { refuse }: RecordSource): RecordData {
   const text = unquoted(json).replaceAll("\n", "")
   return base64.test(text) && text.length % 4 !== 1
     ? Buffer.from(text, "base64")
-    : refuse(`expected base64, found ${cut(json, 60)}`)
+    : refuse(`expected base64, found ${truncateLine(json, 60)}`)
 }

@@ -1,5 +1,5 @@
-import { groupedBy } from "../../../../support/collections.ts"
-import { counted, listed } from "../../../../support/text.ts"
+import { groupBy } from "../../../../support/collections.ts"
+import { formatCount, formatList } from "../../../../support/text.ts"
 import { optionError } from "../conflicts.ts"
 import type { ChaosOptions } from "../types.ts"
 import type { Note, Records } from "./file.ts"
@@ -23,7 +23,7 @@ export function inputsOf(
   const topicOf = (record: Records[number] | undefined): string | undefined => record?.topic ?? input[0]
   const lists = sets.map(({ topic, records }) => (topic ? sentTo(topic, records) : fitted(records, input, note)))
   // Files for different topics take turns, so that each topic has records during the faults.
-  const records = [...groupedBy(lists, ([first]) => topicOf(first)).values()]
+  const records = [...groupBy(lists, ([first]) => topicOf(first)).values()]
     .flatMap((same) => same.flat().map((record, at, { length }) => ({ record, turn: at / length })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ record }) => record)
@@ -41,13 +41,15 @@ function fitted(records: Records, input: readonly string[], note: Note): Records
   const kept = records.filter(({ topic }) => !topic || input.includes(topic))
   if (others.length === 0) return records
   if (kept.length > 0) {
-    note(`skipped ${counted(records.length - kept.length, "record")} of ${listed(others)}, which --input does not name`)
+    note(
+      `skipped ${formatCount(records.length - kept.length, "record")} of ${formatList(others)}, which --input does not name`,
+    )
     return kept
   }
   if (others.length > 1 || input.length > 1)
     throw optionError(
       "records",
-      `expected records of ${listed(input, "or")}, found ${listed(others)}. To choose their topic, write TOPIC=FILE`,
+      `expected records of ${formatList(input, "or")}, found ${formatList(others)}. To choose their topic, write TOPIC=FILE`,
     )
   note(`the records of ${others[0]} are sent to ${input[0]}`)
   return sentTo(input[0], records)

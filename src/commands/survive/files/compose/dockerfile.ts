@@ -1,6 +1,6 @@
 import { posix } from "node:path"
-import { kafkaHomeIn } from "../../../../formats/spec/images.ts"
-import { type Interpolated, interpolated } from "../../../../support/interpolation.ts"
+import { findKafkaHome } from "../../../../formats/spec/images.ts"
+import { type InterpolatedText, interpolate } from "../../../../support/interpolation.ts"
 import type { Variable } from "../containers/environment.ts"
 import { pathLengthMax } from "../containers/reading.ts"
 import { wordsIn } from "../containers/shell.ts"
@@ -38,12 +38,12 @@ export function builtFor(service: readonly Layer[], disk: Disk): Built | undefin
     inline?.file ??
     pathFrom(context, (valueAt(build, "dockerfile") ?? valueAt(service, "dockerfile"))?.value ?? "Dockerfile")
   const given = assignedIn(layersAt(build, "args"))
-  const args = new Map<string, Interpolated>()
+  const args = new Map<string, InterpolatedText>()
   const stages = new Map<string, Built>()
   let stage: Built | undefined
   for (const { key, rest, line } of instructionsIn(inline?.value ?? disk.text(file) ?? "", inline?.line ?? 0)) {
     const filled = (text: string) =>
-      interpolated(text, (name) => stage?.variables.get(name) ?? ofBase(stage, name) ?? args.get(name))
+      interpolate(text, (name) => stage?.variables.get(name) ?? ofBase(stage, name) ?? args.get(name))
     const words = wordsIn(rest)
     if (key === "ARG")
       for (const [name, standard] of words.map(pairIn)) {
@@ -65,8 +65,8 @@ export function builtFor(service: readonly Layer[], disk: Disk): Built | undefin
 }
 
 /** A variable that the base image sets. */
-function ofBase(stage: Built | undefined, name: string): Interpolated | undefined {
-  const value = stage !== undefined && name === "KAFKA_HOME" ? kafkaHomeIn(stage.from.text) : undefined
+function ofBase(stage: Built | undefined, name: string): InterpolatedText | undefined {
+  const value = stage !== undefined && name === "KAFKA_HOME" ? findKafkaHome(stage.from.text) : undefined
   return value === undefined ? undefined : { value }
 }
 
@@ -80,7 +80,7 @@ interface Instruction extends Place {
 function apply(
   stage: Built,
   { key, rest, file, line, words, context }: Instruction,
-  filled: (text: string) => Interpolated,
+  filled: (text: string) => InterpolatedText,
 ): void {
   if (key === "ENV") {
     const pairs = words[0]?.includes("=") ? words.map(pairIn) : [[words[0] ?? "", words.slice(1).join(" ")] as const]

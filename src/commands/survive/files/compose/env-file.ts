@@ -1,4 +1,4 @@
-import { type Interpolated, interpolated, type Scope } from "../../../../support/interpolation.ts"
+import { type InterpolatedText, interpolate, type VariableScope } from "../../../../support/interpolation.ts"
 import type { Variable } from "../containers/environment.ts"
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$", '"': '"', "\\": "\\" }
@@ -7,9 +7,14 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $
  * The variables of `.env` or of an `env_file` (compose-spec, `05-services.md`; compose-go, `dotenv/parser.go`). A value may use
  * those of `outer` and of earlier lines. In the format `raw`, quotes and `$` mean nothing.
  */
-export function variablesIn(text: string, file: string, outer: Scope, isRaw = false): ReadonlyMap<string, Variable> {
+export function variablesIn(
+  text: string,
+  file: string,
+  outer: VariableScope,
+  isRaw = false,
+): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>()
-  const scope: Scope = (name) => outer(name) ?? variables.get(name)
+  const scope: VariableScope = (name) => outer(name) ?? variables.get(name)
   const lines = text.split(/\r?\n/)
   for (let index = 0; index < lines.length; index += 1) {
     const line = index + 1
@@ -17,10 +22,10 @@ export function variablesIn(text: string, file: string, outer: Scope, isRaw = fa
     const [, name, rest] = /^([\w.-]+)\s*(?:[=:](.*))?$/s.exec(statement) ?? []
     if (name === undefined) continue
     const quote = isRaw ? undefined : /^\s*(["'])/.exec(rest ?? "")?.[1]
-    let found: Interpolated | undefined
+    let found: InterpolatedText | undefined
     if (rest === undefined) found = outer(name)
     else if (isRaw) found = { value: rest }
-    else if (quote === undefined) found = interpolated((rest.trimStart().split(" #")[0] ?? "").trim(), scope)
+    else if (quote === undefined) found = interpolate((rest.trimStart().split(" #")[0] ?? "").trim(), scope)
     else {
       const parts = [rest.trimStart().slice(1)]
       while (endIn(parts.at(-1) ?? "", quote) < 0 && index + 1 < lines.length) {
@@ -39,12 +44,12 @@ function endIn(text: string, quote: string): number {
   return -1
 }
 
-function unquoted(text: string, quote: string, scope: Scope): Interpolated {
+function unquoted(text: string, quote: string, scope: VariableScope): InterpolatedText {
   const end = endIn(text, quote)
   if (end < 0) return { value: "", isUnknown: true }
   const inner = text.slice(0, end)
   if (quote === "'") return { value: inner.replaceAll("\\'", "'") }
-  return interpolated(
+  return interpolate(
     inner.replaceAll(/\\(.)/g, (all, sign: string) => escapes[sign] ?? all),
     scope,
   )

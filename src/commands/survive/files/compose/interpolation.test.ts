@@ -1,10 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 import { expect, test } from "vitest"
 import { cpuSeconds } from "../../../../../test/time.ts"
-import { interpolated, type Scope } from "../../../../support/interpolation.ts"
+import { interpolate, type VariableScope } from "../../../../support/interpolation.ts"
 import { variablesIn } from "./env-file.ts"
 
-const scope: Scope = (name) => (name === "A" ? { value: "a" } : name === "EMPTY" ? { value: "" } : undefined)
+const scope: VariableScope = (name) => (name === "A" ? { value: "a" } : name === "EMPTY" ? { value: "" } : undefined)
 
 test.each([
   ["$A ${A} $$A $ 5$", "a a $A $ 5$"],
@@ -12,18 +12,18 @@ test.each([
   ["${B:-${C:-3}}${A:-${C}}", "3a"],
   ["${A:+x}|${EMPTY:+x}|${EMPTY+x}|${B+x}", "x||x|"],
   ["${A:?needed} ${B:-{x}y}}", "a {x}y}"],
-])("%s is %s", (text, value) => expect(interpolated(text, scope)).toEqual({ value }))
+])("%s is %s", (text, value) => expect(interpolate(text, scope)).toEqual({ value }))
 
 test.each([
   ["$B:1,${C:?needed}:2", "${B}:1,${C}:2"],
   ["${B:-${C}}", "${C}"],
   ["${A/x/y}", "${A/x/y}"],
   ["${B:-", ""],
-])("%s is unknown", (text, value) => expect(interpolated(text, scope)).toEqual({ value, isUnknown: true }))
+])("%s is unknown", (text, value) => expect(interpolate(text, scope)).toEqual({ value, isUnknown: true }))
 
 test("deep nesting and doubling end quickly", () => {
   const seconds = cpuSeconds(() => {
-    expect(interpolated(`${"${B:-".repeat(50_000)}3${"}".repeat(50_000)}`, scope).value).toBe("3")
+    expect(interpolate(`${"${B:-".repeat(50_000)}3${"}".repeat(50_000)}`, scope).value).toBe("3")
     expect(variablesIn(`X=x\n${"X=$X$X\n".repeat(100)}`, ".env", scope).get("X")?.isUnknown).toBe(true)
   })
   expect(seconds).toBeLessThan(5)

@@ -1,4 +1,4 @@
-import { type Interpolated, interpolated, type Scope } from "../../../../support/interpolation.ts"
+import { type InterpolatedText, interpolate, type VariableScope } from "../../../../support/interpolation.ts"
 import type { Place } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 
@@ -7,11 +7,11 @@ export interface Layer {
   readonly part: YamlPart
   readonly file: string
   readonly folder: string
-  readonly scope: Scope
+  readonly scope: VariableScope
 }
 
 /** A single value of a Compose file. */
-export interface Value extends Interpolated, Place {
+export interface Value extends InterpolatedText, Place {
   readonly folder: string
 }
 
@@ -54,7 +54,7 @@ export const itemsOf = (layers: readonly Layer[]): readonly Layer[] =>
 export function valueIn(layer: Layer | undefined): Value | undefined {
   const text = layer?.part.text
   if (layer === undefined || text === undefined) return undefined
-  return { ...interpolated(text, layer.scope), file: layer.file, line: layer.part.line, folder: layer.folder }
+  return { ...interpolate(text, layer.scope), file: layer.file, line: layer.part.line, folder: layer.folder }
 }
 
 /** The single value that wins at some keys. */

@@ -1,6 +1,6 @@
 import { dirname, join, resolve } from "node:path"
 import { cached } from "../../../../support/collections.ts"
-import type { Scope } from "../../../../support/interpolation.ts"
+import type { VariableScope } from "../../../../support/interpolation.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type YamlPart, yamlDocuments } from "../yaml-part.ts"
 import { type Disk, pathFrom } from "./disk.ts"
@@ -24,9 +24,14 @@ export function isFormat1(root: YamlPart): boolean {
 }
 
 /** The variables of a project: those of an outer project, then those of its files. `PWD` is its folder. */
-export function scopeOf(folder: string, paths: readonly string[], disk: Disk, outer: Scope = () => undefined): Scope {
+export function scopeOf(
+  folder: string,
+  paths: readonly string[],
+  disk: Disk,
+  outer: VariableScope = () => undefined,
+): VariableScope {
   const own = new Map([["PWD", { value: resolve(folder) }]])
-  const scope: Scope = (name) => outer(name) ?? own.get(name)
+  const scope: VariableScope = (name) => outer(name) ?? own.get(name)
   for (const path of paths) {
     for (const [name, variable] of variablesIn(disk.text(path) ?? "", path, scope)) own.set(name, variable)
   }
@@ -111,7 +116,7 @@ export class Model {
     this.roots.push(root)
   }
 
-  #open(path: Value, key: string, scope: Scope): readonly Layer[] {
+  #open(path: Value, key: string, scope: VariableScope): readonly Layer[] {
     const file = this.#found(path, key)
     const documents = this.#documents.get(file) ?? yamlDocuments(this.#disk.text(file) ?? "", file)
     this.#documents.set(file, documents)

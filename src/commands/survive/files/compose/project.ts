@@ -1,5 +1,5 @@
 import { basename, join } from "node:path"
-import { imitationIn } from "../../../../formats/spec/images.ts"
+import { detectCompatibleProduct } from "../../../../formats/spec/images.ts"
 import { cached } from "../../../../support/collections.ts"
 import { QuorateError } from "../../../../support/errors.ts"
 import { mistakeAt } from "../mistake.ts"
@@ -86,7 +86,7 @@ export function composeProject(
     if (!starts && mayBeServer(() => serverOf(service, declared, disk))) resting.push(service)
     if (server === undefined) {
       unused.push({ kind: "service", name, file, line })
-      const product = starts ? imitationIn(valueAt(layers, "image")?.value ?? "") : undefined
+      const product = starts ? detectCompatibleProduct(valueAt(layers, "image")?.value ?? "") : undefined
       if (product !== undefined)
         notes.push({ file, line, says: `${product} is not Kafka and replicates differently, so it is ignored` })
       continue

@@ -1,4 +1,4 @@
-import { imageIn } from "../../../../formats/spec/images.ts"
+import { parseImage } from "../../../../formats/spec/images.ts"
 import { type Contained, type Container, notesOf, processIn } from "../containers/container.ts"
 import { wordsIn } from "../containers/shell.ts"
 import { mistakeAt } from "../mistake.ts"
@@ -72,7 +72,7 @@ export function serverOf(
 
 /** With `build`, `image` only names the result. The base says more, unless it is just a system or a Java. */
 function imageOf(layers: readonly Layer[], built: Built | undefined): Container["image"] {
-  if (built !== undefined && /kafka|zookeeper|confluent|cp-|redpanda|\$/i.test(imageIn(built.from.text).title))
+  if (built !== undefined && /kafka|zookeeper|confluent|cp-|redpanda|\$/i.test(parseImage(built.from.text).title))
     return built.from
   const named = valueAt(layers, "image")
   return named && { text: named.value, ...placeOf(named) }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { clusterIn, meaning } from "../../../../../test/operator-files.ts"
-import { releaseIn } from "../../../../formats/spec/images.ts"
+import { findImageRelease } from "../../../../formats/spec/images.ts"
 
 describe("the version in an image's tag", () => {
   test.each([
@@ -23,7 +23,7 @@ describe("the version in an image's tag", () => {
     ["gcr.io/google_containers/kubernetes-kafka:1.0-10.2.1", "0.10.2.1"],
     ["confluentinc/confluent-local:7.4.1", "3.4"],
   ])("%s", (image, release) => {
-    expect(releaseIn(image)).toBe(release)
+    expect(findImageRelease(image)).toBe(release)
   })
 
   const compose = (...images: readonly string[]) =>

@@ -1,4 +1,4 @@
-import type { Family } from "../../../../formats/spec/images.ts"
+import type { ImageFamily } from "../../../../formats/spec/images.ts"
 import type { Draft } from "./environment.ts"
 import { draftsIn } from "./lines.ts"
 import { isServerFile, type Reading } from "./reading.ts"
@@ -151,7 +151,7 @@ export const usualVariables = (reading: Reading): readonly Draft[] => [
   ...reading.from("cluster.id", "CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"),
 ]
 
-const readers: Partial<Record<Family, (reading: Reading) => readonly Draft[]>> = {
+const readers: Partial<Record<ImageFamily, (reading: Reading) => readonly Draft[]>> = {
   apache,
   confluent,
   local,

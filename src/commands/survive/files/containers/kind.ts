@@ -1,4 +1,4 @@
-import { imitationIn } from "../../../../formats/spec/images.ts"
+import { detectCompatibleProduct } from "../../../../formats/spec/images.ts"
 import { propertyOf, type Variable } from "./environment.ts"
 import type { Reading } from "./reading.ts"
 import type { Start } from "./start.ts"
@@ -14,7 +14,7 @@ const ofTools =
 /** Which server a container runs, if any. Where image and command do not show it, the variables and the names decide. */
 export function kindOf(reading: Reading, start: Start): "broker" | "zookeeper" | undefined {
   const { image, container } = reading
-  if (imitationIn(container.image?.text ?? "") !== undefined) return undefined
+  if (detectCompatibleProduct(container.image?.text ?? "") !== undefined) return undefined
   if (start.by === "broker" || start.by === "zookeeper") return start.by
   if (start.by === "image" && image.kind !== undefined) return image.kind
   const name = image.title.split("/").at(-1) ?? ""

@@ -1,4 +1,4 @@
-import { propertiesIn } from "../../../../support/java-properties.ts"
+import { parseJavaProperties } from "../../../../support/java-properties.ts"
 import { type Place, placeOf } from "../setting.ts"
 import type { Draft, Edit } from "./environment.ts"
 
@@ -12,7 +12,7 @@ export interface Line extends Place {
 
 /** The settings in some lines. */
 export const draftsIn = (lines: readonly Line[]): readonly Draft[] =>
-  propertiesIn(lines.map(({ text, draft }) => (draft === null ? "" : text)).join("\n"), "").flatMap(
+  parseJavaProperties(lines.map(({ text, draft }) => (draft === null ? "" : text)).join("\n"), "").flatMap(
     ({ name, value, line }) => {
       const from = lines[line - 1]
       if (from === undefined || from.draft) return from?.draft ?? []

@@ -1,5 +1,5 @@
 import { posix } from "node:path"
-import { type Image, imageIn, releaseIn, releaseSuggested } from "../../../../formats/spec/images.ts"
+import { type ContainerImage, findImageRelease, guessRelease, parseImage } from "../../../../formats/spec/images.ts"
 import type { Gap } from "../setting.ts"
 import { type Note, type Place, placeOf } from "../setting.ts"
 import { type Draft, propertyAfter, type Variable } from "./environment.ts"
@@ -33,7 +33,7 @@ export const isServerFile = (path: string): boolean => path.endsWith("/server.pr
 /** The sources of one container's settings, and the notes about them. */
 export class Reading {
   readonly container: Container
-  readonly image: Image
+  readonly image: ContainerImage
   readonly release: string | undefined
   readonly variables: Map<string, Variable>
   /** The place of the image, or of the container if it names none. */
@@ -53,19 +53,19 @@ export class Reading {
     this.place = placeOf(container.image ?? container)
     this.variables = new Map(container.variables.map((variable) => [variable.name, variable]))
     this.strayFiles = container.mounted.filter((path) => isServerFile(path) && !path.startsWith("/opt/kafka/config/s"))
-    const image = imageIn(container.image?.text ?? "")
+    const image = parseImage(container.image?.text ?? "")
     const isUnknown = image.family === "unknown"
     // Many build wurstmeister's image themselves. Its command shows that.
     const isFork = isUnknown && container.command?.join(" ") === "start-kafka.sh" && this.strayFiles.length === 0
-    this.image = isFork ? imageIn("wurstmeister/kafka") : image
+    this.image = isFork ? parseImage("wurstmeister/kafka") : image
     const built = isUnknown ? this.variables.get("KAFKA_VERSION") : undefined
     const isRelease = built !== undefined && /dockerfile/i.test(built.file) && /^[0-4](\.\d+){2,3}$/.test(built.value)
     // With KRaft, a tag such as 1.0.0 counts the image's own releases.
     const isOwnTag =
       /^([01]\.|2\.[0-7]\.)/.test(image.tag.replace(/^2\.1\d-/, "")) &&
       container.variables.some(({ name }) => /PROCESS_ROLES|QUORUM_VOTERS/.test(name))
-    const suggested = isOwnTag ? undefined : releaseSuggested(image)
-    this.release = isRelease ? built.value : (releaseIn(container.image?.text ?? "") ?? suggested)
+    const suggested = isOwnTag ? undefined : guessRelease(image)
+    this.release = isRelease ? built.value : (findImageRelease(container.image?.text ?? "") ?? suggested)
     this.whyIgnored = `${this.image.title} does not read it`
   }
 

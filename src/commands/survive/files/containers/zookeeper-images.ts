@@ -1,5 +1,5 @@
 import { posix } from "node:path"
-import type { Family } from "../../../../formats/spec/images.ts"
+import type { ImageFamily } from "../../../../formats/spec/images.ts"
 import { type Draft, isCountable } from "./environment.ts"
 import type { Reading } from "./reading.ts"
 
@@ -143,7 +143,7 @@ export function mountedId({ container, image }: Reading, drafts: readonly Draft[
   return found ? [{ name: "myid", value: found.text, file: found.file, line: found.firstLine ?? 1 }] : []
 }
 
-const readers: Partial<Record<Family, (reading: Reading) => readonly Draft[]>> = {
+const readers: Partial<Record<ImageFamily, (reading: Reading) => readonly Draft[]>> = {
   official,
   confluent,
   bitnami,

@@ -1,4 +1,4 @@
-import { releaseIn } from "../../../../formats/spec/images.ts"
+import { findImageRelease } from "../../../../formats/spec/images.ts"
 import { mistakeAt } from "../mistake.ts"
 import { type Configured, placeOf, type Setting } from "../setting.ts"
 import { annotationOf, type Inventory, isNear, meant, type Resource, titleOf } from "./inventory.ts"
@@ -147,7 +147,7 @@ function run(resource: Resource, cluster: string | undefined, base: readonly Set
   inventory.take(type, name, resource)
   const ids = idsOf(resource)
   const [image] = settingAt(root.at("spec", "image", "application"), "image")
-  const release = image && releaseIn(image.value)
+  const release = image && findImageRelease(image.value)
   const pods = ids.map((_, index) => `${name}-${index}`)
   const process: Configured = {
     kind: type === zooKeeperType ? "zookeeper" : "broker",

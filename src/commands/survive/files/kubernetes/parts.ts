@@ -1,4 +1,4 @@
-import { propertiesIn } from "../../../../support/java-properties.ts"
+import { parseJavaProperties } from "../../../../support/java-properties.ts"
 import { notRevealed } from "../containers/environment.ts"
 import { mistakeAt } from "../mistake.ts"
 import { gapOf, isUsedAnywhere, type Note, type Place, placeOf, type Setting } from "../setting.ts"
@@ -47,7 +47,10 @@ export function settingAt(part: YamlPart | undefined, name: string, written = na
 /** The settings in a mapping, or in a text in the format of `server.properties`. */
 export function settingsIn(part: YamlPart | undefined): readonly Setting[] {
   if (part?.text === undefined) return [...(part?.entries ?? [])].flatMap(([name, value]) => settingAt(value, name))
-  return propertiesIn(part.text, part.file).map((setting) => ({ ...setting, line: part.lineOfText(setting.line) }))
+  return parseJavaProperties(part.text, part.file).map((setting) => ({
+    ...setting,
+    line: part.lineOfText(setting.line),
+  }))
 }
 
 /** Defaults of a chart or an operator. */

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../support/collections.ts"
+import { groupBy } from "../../../../support/collections.ts"
 import { type ConfiguredTopic, type Note, type Place, placeOf, topicFieldsFrom } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, labelOf, meant, type Named, type Resource } from "./inventory.ts"
@@ -53,9 +53,9 @@ export function topicResource(resource: Resource, notes: Note[]): TopicResource 
 
 /** Gives each topic the name of its cluster. Topics of a cluster that is not in the files keep the name that they have for it. */
 export function withClusters(topics: readonly TopicResource[], inventory: Inventory): readonly ConfiguredTopic[] {
-  const groups = groupedBy(topics, ({ type, name, namespace }) => JSON.stringify([type, name, namespace]))
+  const groups = groupBy(topics, ({ type, name, namespace }) => JSON.stringify([type, name, namespace]))
   const placed = [...groups.values()].flatMap(([first]) => (first.namespace === undefined ? [] : first))
-  const namespaces = groupedBy(placed, ({ name }) => name)
+  const namespaces = groupBy(placed, ({ name }) => name)
   const clusterOf = ({ type, name, namespace, topic }: TopicResource): string | undefined => {
     const candidates = inventory.of(type, name)
     const reference: Named & Place = { ...topic, namespace }

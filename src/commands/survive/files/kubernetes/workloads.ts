@@ -1,4 +1,4 @@
-import { imageIn } from "../../../../formats/spec/images.ts"
+import { parseImage } from "../../../../formats/spec/images.ts"
 import { type Configured, type ConfiguredTopic, isRelevant, type Note, type Place, placeOf } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, isNear, labelOf, type Resource } from "./inventory.ts"
@@ -87,7 +87,7 @@ function ofEnsemble(server: Server, inventory: Inventory): Server {
     container.at("lifecycle", "postStart") !== undefined ||
     variables.some(({ name }) => /^ZOO_(SERVERS|CFG_EXTRA|CONF_DIR)$/.test(name)) ||
     mounted.some((path) => /\/conf(\/|$)|\.(cfg|sh)$/.test(path))
-  if (isConfigured || imageIn(image?.text ?? "").family !== "official") return server
+  if (isConfigured || parseImage(image?.text ?? "").family !== "official") return server
   inventory.note(
     container,
     `without ZOO_SERVERS, these ${pods.length} ZooKeeper pods are standalone servers, each with its own data. The table is for one of them`,
@@ -169,7 +169,7 @@ function ephemeralOf({ pod, container, contained }: Server, inventory: Inventory
   const isHidden = /log[._]dirs?\b|data_?dir/i.test(
     [pod.scriptOf(container), ...variables.map(({ name }) => name)].join(" "),
   )
-  const isSure = contained.isDataSure || (!isHidden && imageIn(image?.text ?? "").family !== "unknown")
+  const isSure = contained.isDataSure || (!isHidden && parseImage(image?.text ?? "").family !== "unknown")
   inventory.note(
     at,
     isSure

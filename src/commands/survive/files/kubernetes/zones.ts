@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../support/collections.ts"
+import { groupBy } from "../../../../support/collections.ts"
 import { type Configured, type Place, placeOf, type Setting } from "../setting.ts"
 import type { YamlPart } from "../yaml-part.ts"
 import { type Inventory, meant, type Resource } from "./inventory.ts"
@@ -86,7 +86,7 @@ export function placed(process: Configured, placement: Placement, inventory: Inv
     const value = setting === undefined ? "" : parts.map((part) => part?.text).join(",")
     return setting && { ...setting, value }
   })
-  const racks = groupedBy(settings.keys(), (index) => settings[index]?.value ?? "")
+  const racks = groupBy(settings.keys(), (index) => settings[index]?.value ?? "")
   const roles = process.settings.find(({ name }) => name === "process.roles")?.value ?? "broker"
   if (process.kind === "broker" && roles.includes("broker")) {
     const known = settings.find((one) => one !== undefined)

@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { groupedBy } from "../../../../support/collections.ts"
+import { groupBy } from "../../../../support/collections.ts"
 import { mistakeAt } from "../mistake.ts"
 import type { Place } from "../setting.ts"
 import type { Seen } from "./seen.ts"
@@ -64,9 +64,9 @@ export class ReplicaListReader {
 
   /** Ends the output of one command. */
   end(): void {
-    for (const [name, replicas] of groupedBy(this.#replicas, (one) => one.topicname)) {
+    for (const [name, replicas] of groupBy(this.#replicas, (one) => one.topicname)) {
       const place = { file: replicas[0].file, line: replicas[0].line }
-      const partitions = groupedBy(replicas, (one) => one.partition)
+      const partitions = groupBy(replicas, (one) => one.partition)
       const partitionCount = replicas.reduce((most, one) => Math.max(most, one.partition + 1), 0)
       this.#seen.topics.heading(name, { ...place, partitionCount, tool: "Confluent's CLI" })
       if (new Set([...partitions.values()].map(({ length }) => length)).size > 1)

@@ -1,4 +1,4 @@
-import { list } from "../../../../support/nearest.ts"
+import { joinTruncated } from "../../../../support/nearest.ts"
 import { type Configured, placeOf } from "../../files/setting.ts"
 import { addressIn, controllersOf, votersIn } from "../addresses.ts"
 import { idsOf } from "../parts.ts"
@@ -27,7 +27,7 @@ export function kraftMembers(processes: readonly Configured[]): readonly Member[
       if (!isListed && isController)
         return certain(
           place,
-          `${name} does not start: its id ${id} is not among the voters (${list(
+          `${name} does not start: its id ${id} is not among the voters (${joinTruncated(
             entries.map((one) => String(one.id)),
             8,
           )})`,
@@ -64,5 +64,5 @@ function inBootstrapServers(process: Configured, all: readonly Configured[]): Mi
     /[.:$]|^localhost$/.test(host) || all.some(({ network }) => network?.isAt(host, undefined) ?? true)
   return hosts.some(mayExist)
     ? undefined
-    : suspected(setting, `the input has no server at ${list(hosts, 7)}, so the quorum may not form`)
+    : suspected(setting, `the input has no server at ${joinTruncated(hosts, 7)}, so the quorum may not form`)
 }

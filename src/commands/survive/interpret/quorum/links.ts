@@ -1,4 +1,4 @@
-import { list } from "../../../../support/nearest.ts"
+import { joinTruncated } from "../../../../support/nearest.ts"
 import type { Findings } from "../findings.ts"
 import { certain, type Entry, isApart, type Member, type Mistake, suspected } from "./member.ts"
 
@@ -45,7 +45,7 @@ export function unknownHosts(from: Member, members: readonly Member[]): string {
   const unknown = from.entries.filter(
     (entry) => !members.some((one) => leadsTo(from, entry, one) && (one.id ?? entry.id) === entry.id),
   )
-  return `the input has no server at ${list(
+  return `the input has no server at ${joinTruncated(
     unknown.map(({ id, host }) => `${host} (voter ${id})`),
     7,
   )}, so the quorum may not form`

@@ -1,4 +1,4 @@
-import { printable } from "../../../../support/printable.ts"
+import { escapeControlCharacters } from "../../../../support/printable.ts"
 import type { Server } from "../../layout.ts"
 import type { Findings } from "../findings.ts"
 import { leadsTo, linkMistake, misdirected, unknownHosts } from "./links.ts"
@@ -38,7 +38,7 @@ export function withMistakes(
       )
     }
     const isDown = isCertain || findings.lean(["reach of voters"], { worst: true })
-    return isDown ? { ...server, isDown, mistake: printable(says) } : server
+    return isDown ? { ...server, isDown, mistake: escapeControlCharacters(says) } : server
   })
 }
 

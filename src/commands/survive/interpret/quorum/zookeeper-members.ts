@@ -1,6 +1,6 @@
 import { compareVersions } from "../../../../formats/spec/versions.ts"
-import { list } from "../../../../support/nearest.ts"
-import { cut } from "../../../../support/text.ts"
+import { joinTruncated } from "../../../../support/nearest.ts"
+import { truncateLine } from "../../../../support/text.ts"
 import { type Configured, placeOf, type Setting } from "../../files/setting.ts"
 import { addressIn, peersOf, serverLines } from "../addresses.ts"
 import { numberIn, serverIds, settingOf } from "../values.ts"
@@ -67,7 +67,7 @@ function inList(process: Configured): Mistake | undefined {
   if (malformed !== undefined)
     return certain(
       malformed,
-      `${name} does not start: expected host:port:port for ${malformed.name}, found ${cut(malformed.value, 80)}`,
+      `${name} does not start: expected host:port:port for ${malformed.name}, found ${truncateLine(malformed.value, 80)}`,
     )
   const tooNew = version && compareVersions(version.value, "3.5") < 0 && lines.find(({ value }) => value.includes(";"))
   if (tooNew) return certain(tooNew, `${name} does not start: a client port after ";" needs ZooKeeper 3.5`)
@@ -103,7 +103,7 @@ function inId(process: Configured, id: number | undefined): Mistake | undefined 
   if (listed.includes(id)) return undefined
   return certain(
     settingOf(process, "myid") ?? process,
-    `${name} does not start: its id ${id} is not in its list of servers (${list(listed.map(String), 8)})`,
+    `${name} does not start: its id ${id} is not in its list of servers (${joinTruncated(listed.map(String), 8)})`,
   )
 }
 

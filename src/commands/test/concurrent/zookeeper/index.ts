@@ -1,4 +1,4 @@
-import { listed } from "../../../../support/text.ts"
+import { formatList } from "../../../../support/text.ts"
 import type { Address, Tls } from "../../../../wire/dial.ts"
 import type { Outcome } from "../../../../wire/recorder/history.ts"
 import { type Habits, ZooKeeperClient, type ZooKeeperServer } from "../../../../wire/recorder/zookeeper.ts"
@@ -52,7 +52,7 @@ export class ZooKeeperWorkload implements Workload {
     this.#habits = { forms: { ...forms, create2: forms.create2 === true && assignment.mayUse("create2") }, hidden }
     if (hidden.length > 0)
       assignment.note(
-        `The history of the concurrent clients has no ${listed(hidden, "or")}, because of the divergences above.`,
+        `The history of the concurrent clients has no ${formatList(hidden, "or")}, because of the divergences above.`,
       )
   }
 

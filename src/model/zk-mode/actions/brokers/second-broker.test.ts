@@ -3,7 +3,7 @@ import { acknowledgedRecordsSurvive } from "../../../../../properties/kafka/ackn
 import { epochsNeverFall } from "../../../../../properties/kafka/epochs-never-fall.ts"
 import { clusterOf, goOn, recordsAt } from "../../../../../test/drivers/cluster.ts"
 import { canRun, run } from "../../../../../test/drivers/zookeeper.ts"
-import { storyOf } from "../../../../formats/trace/story.ts"
+import { buildTimeline } from "../../../../formats/trace/story.ts"
 import { newBroker } from "../../../broker/index.ts"
 import { authoritativeTree } from "../../../zookeeper/index.ts"
 
@@ -63,7 +63,7 @@ test("a broker that has stopped gets no second process", () => {
 
 test("the story tells the two processes apart", () => {
   const steps = [produce(1), ...replacing, produce(1), leave(1)].map(([action, choice]) => ({ action, choice }))
-  const told = JSON.stringify(storyOf(model, { steps, where: {} }))
+  const told = JSON.stringify(buildTimeline(model, { steps, where: {} }))
   expect(told).toContain("old broker 2 appends r2")
   expect(told).toContain("client 1 loses its connection to old broker 2")
   expect(told).not.toContain("deletes its replica")

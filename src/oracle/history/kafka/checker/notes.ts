@@ -1,4 +1,4 @@
-import { counted, cut, listed } from "../../../../support/text.ts"
+import { formatCount, formatList, truncateLine } from "../../../../support/text.ts"
 import type { LeftOut } from "../../read/history.ts"
 
 /** What can keep a property from being checked: a name for one of them, its plural, and the reason. */
@@ -109,7 +109,7 @@ export function newNotes(): Notes {
   let unknownErrors = 0
 
   const aboutErrors = (): LeftOut => ({
-    what: `${counted(unknownErrors, "response")} with an unknown error, such as ${listed([...errors])}`,
+    what: `${formatCount(unknownErrors, "response")} with an unknown error, such as ${formatList([...errors])}`,
     why: "It is unknown whether such a request took effect. Record Kafka's own error name.",
   })
 
@@ -120,7 +120,7 @@ export function newNotes(): Notes {
     add: (leftOut) => others.push(leftOut),
     unknownError(error) {
       unknownErrors += 1
-      if (errors.size < errorsMost) errors.add(JSON.stringify(cut(error, 60)))
+      if (errors.size < errorsMost) errors.add(JSON.stringify(truncateLine(error, 60)))
     },
     awaitFinal: (partition) => finals.add(partition),
     isFinalAwaited: (partition) => finals.has(partition),
@@ -129,7 +129,7 @@ export function newNotes(): Notes {
       ...others,
       ...[...counts].map(([kind, times]) => {
         const [one, many, why] = kinds[kind]
-        return { what: counted(times, one, many), why, ...(doubts.includes(kind) && { isDoubt: true }) }
+        return { what: formatCount(times, one, many), why, ...(doubts.includes(kind) && { isDoubt: true }) }
       }),
     ],
   }

@@ -1,4 +1,4 @@
-import { dataText, sameData } from "../../../../engine/data.ts"
+import { sameData, toCanonicalJson } from "../../../../engine/data.ts"
 import { answering, type Entry, type Next, type Partition, type Produce, type Rules, type Sent } from "./state.ts"
 import { isRetried, isWritten } from "./writing.ts"
 
@@ -32,7 +32,9 @@ export function acknowledged(state: Partition, { id, offset, log }: Acknowledgem
 /** Not even a leader has more records than were sent. A resend adds none. */
 function longestLog({ sent }: Partition, rules: Rules): number {
   if (rules.gaps || rules.otherProducers || sent.some((one) => isRetried(one, rules))) return Number.POSITIVE_INFINITY
-  const batches = new Map(sent.map(({ id, numbers, values }) => [dataText([numbers ?? id, values.length]), values]))
+  const batches = new Map(
+    sent.map(({ id, numbers, values }) => [toCanonicalJson([numbers ?? id, values.length]), values]),
+  )
   return [...batches.values()].flat().length
 }
 

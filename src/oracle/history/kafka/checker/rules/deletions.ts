@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../../support/collections.ts"
+import { groupBy } from "../../../../../support/collections.ts"
 import type { Blames } from "../blames.ts"
 import { type Batch, type Entry, endOf } from "../facts.ts"
 import { keptBy, newEntry, type Partition } from "../partition.ts"
@@ -24,7 +24,7 @@ export function checkDeleted(blames: Blames, partition: Partition, isDense: bool
     entry.batch?.transaction === undefined &&
     !newest.has(entry)
   const olderLogs = isDense && showsFirstLog(partition, written, newest) ? 0 : deletions.length
-  for (const [offset, entries] of groupedBy(firmRecordsOf(partition), (entry) => entry.offset)) {
+  for (const [offset, entries] of groupBy(firmRecordsOf(partition), (entry) => entry.offset)) {
     const gone = entries.filter(isGone)
     const isBeyondOlderLogs = isDense && offset >= written.length - newest.size
     const entry = gone.at(-1) ?? entries[0]
@@ -71,6 +71,6 @@ const copiesOf = ({ values, requests, refusals }: Batch): readonly string[] =>
 
 /** Whether one of these records was in the log before any deletion was requested, and only one request has its value. */
 function showsFirstLog({ log }: Partition, written: readonly string[], shown: ReadonlySet<Entry>): boolean {
-  const values = groupedBy(written, (value) => value)
+  const values = groupBy(written, (value) => value)
   return [...shown].some((entry) => log.entries.get(entry.offset) === entry && values.get(entry.value)?.length === 1)
 }

@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../../support/collections.ts"
+import { groupBy } from "../../../../../support/collections.ts"
 import type { Partition } from "../partition.ts"
 import { placeCommitted, placeNeighbours } from "./batches.ts"
 import { checkCycles } from "./cycles.ts"
@@ -76,12 +76,12 @@ function checkPartition(
 /** The rules about what consumers and their groups make of each log. */
 function checkConsumers(gathered: Gathered, logs: readonly SortedLog[]): void {
   const { cluster, consumers, offsets, isWhole } = gathered
-  const stops = groupedBy(isWhole ? consumers.stops() : [], ({ partition }) => partition)
+  const stops = groupBy(isWhole ? consumers.stops() : [], ({ partition }) => partition)
   const isFromStart = cluster.settings.reset === "earliest"
-  const starts = groupedBy(consumers.starts, ({ partition }) => partition)
-  const offsetsOf = groupedBy(offsets, ({ partition }) => partition)
+  const starts = groupBy(consumers.starts, ({ partition }) => partition)
+  const offsetsOf = groupBy(offsets, ({ partition }) => partition)
   const outputs = outputsIn(cluster)
-  const lastPolls = groupedBy(
+  const lastPolls = groupBy(
     consumers.lastPolls().flatMap((poll) => poll.positions.map(([name, next]) => ({ poll, name, next }))),
     ({ name }) => name,
   )
@@ -91,7 +91,7 @@ function checkConsumers(gathered: Gathered, logs: readonly SortedLog[]): void {
     const ofGroups = offsetsOf.get(partition) ?? []
     const unknownStart = isFromStart ? latestStart(partition, ofGroups) : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
-    const members = groupedBy(
+    const members = groupBy(
       cluster.settings.otherProducers || cluster.settings.uncleanElection ? [] : (starts.get(partition) ?? []),
       ({ given }) => given?.group,
     )

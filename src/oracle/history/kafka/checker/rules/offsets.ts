@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../../support/collections.ts"
+import { groupBy } from "../../../../../support/collections.ts"
 import { endOf, isAborted, isCommitted } from "../facts.ts"
 import type { Commit, Offsets, Told } from "../groups.ts"
 import type { Cluster } from "../partition.ts"
@@ -11,7 +11,7 @@ export const canBeTold = ({ by, transaction }: Commit, told: Pick<Told, "by">): 
 /** `committed` gives only offsets that were sent. One that only a transaction has sent shows that this is committed. */
 export function checkTold({ blames, settings }: Cluster, { commits, told, partition }: Offsets): void {
   if (settings.otherProducers) return
-  const byOffset = groupedBy(commits, ({ offset }) => offset)
+  const byOffset = groupBy(commits, ({ offset }) => offset)
   for (const one of told) {
     if (one.offset === -1) continue
     const same: readonly Commit[] = byOffset.get(one.offset) ?? []
@@ -34,7 +34,7 @@ export const settledAt = ({ by, transaction }: Commit): number => Math.max(endOf
  */
 export function checkFinalOffsets({ blames, settings }: Cluster, { commits, told, partition }: Offsets): void {
   if (settings.uncleanElection || partition.deletions.length > 0) return
-  const byOffset = groupedBy(commits, ({ offset }) => offset)
+  const byOffset = groupBy(commits, ({ offset }) => offset)
   const settled = commits
     .filter(({ isAcknowledged, transaction }) => isAcknowledged && isCommitted(transaction))
     .sort((a, b) => settledAt(b) - settledAt(a))

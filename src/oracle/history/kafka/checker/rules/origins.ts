@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../../support/collections.ts"
+import { groupBy } from "../../../../../support/collections.ts"
 import type { Blame } from "../blames.ts"
 import { type Batch, type Entry, endOf, isPinned, isRefused } from "../facts.ts"
 import type { Cluster, Partition } from "../partition.ts"
@@ -11,9 +11,9 @@ interface Sent {
 
 /** Finds the request that sent each record which no acknowledgement has placed. */
 export function findOrigins({ settings, blames, notes }: Cluster, partition: Partition): void {
-  const orphans = groupedBy(orphansOf(partition, settings.otherProducers), ({ value }) => value)
+  const orphans = groupBy(orphansOf(partition, settings.otherProducers), ({ value }) => value)
   if (orphans.size === 0) return
-  const senders = groupedBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
+  const senders = groupBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
   // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
   const forgets = partition.isDoubtful || settings.uncleanElection
   const copiesOf = (one: Sent): readonly Sent[] => {

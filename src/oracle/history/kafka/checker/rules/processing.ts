@@ -1,4 +1,4 @@
-import { groupedBy } from "../../../../../support/collections.ts"
+import { groupBy } from "../../../../../support/collections.ts"
 import { type Batch, isAborted, isCommitted, isRefused } from "../facts.ts"
 import type { Offsets } from "../groups.ts"
 import type { Cluster } from "../partition.ts"
@@ -8,7 +8,7 @@ const property = "processed-once"
 
 /** The requests that name an input, by the partition of that input. Outside transactions, Kafka guarantees nothing of them. */
 export const outputsIn = ({ partitions }: Cluster): ReadonlyMap<string | undefined, readonly Batch[]> =>
-  groupedBy(
+  groupBy(
     [...partitions.values()].flatMap(({ batches }) => batches.filter((one) => one.request.input && one.transaction)),
     ({ request }) => request.input?.partition,
   )
@@ -33,7 +33,7 @@ export function checkProcessing(
   offsets: readonly Offsets[],
 ): void {
   const part = partition.name
-  const byInput = groupedBy(outputs, inputOf)
+  const byInput = groupBy(outputs, inputOf)
   for (const batches of byInput.values()) {
     const [first, ...others] = batches.filter(isVisible)
     const second = others.find(({ transaction }) => transaction !== first?.transaction)

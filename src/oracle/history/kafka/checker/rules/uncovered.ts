@@ -1,4 +1,4 @@
-import { counted } from "../../../../../support/text.ts"
+import { formatCount } from "../../../../../support/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import { lengthOf } from "../facts.ts"
 import type { Gathered } from "./gathered.ts"
@@ -63,7 +63,7 @@ export function noteUncovered(
   }
   const [first, ...others] = unanswered
   if (first === undefined) return
-  const all = others.length === 0 ? first : `${first} and ${counted(others.length, "other part")}`
+  const all = others.length === 0 ? first : `${first} and ${formatCount(others.length, "other part")}`
   notes.add({
     what: `the last read of ${all}`,
     why: "No response to it has records, so what was lost at the end is not detected.",

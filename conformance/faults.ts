@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { Phase } from "../src/commands/test/concurrent/phase.ts"
-import type { Assignment, Workload } from "../src/commands/test/concurrent/workload.ts"
+import { WorkloadRunner } from "../src/commands/test/concurrent/phase.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "../src/commands/test/concurrent/workload.ts"
 import type { FaultRound } from "../src/commands/test/options.ts"
 import type { ServerProcesses } from "../src/real-servers/server-processes.ts"
 import { waitFor } from "../src/real-servers/waiting.ts"
@@ -49,7 +49,7 @@ async function strike(target: Target, fault: Fault, history: History): Promise<v
 export async function recordPhase(
   history: History,
   { seed, faults }: Recording,
-  workload: (assignment: Assignment) => Workload,
+  workload: (assignment: WorkloadContext) => ConcurrentWorkload,
   target: (at: FaultRound) => Promise<Target>,
 ): Promise<void> {
   const timeout = 15_000
@@ -59,7 +59,7 @@ export async function recordPhase(
     timeout,
     hasFaults: true,
     mayUse: () => true,
-    hasBroken: () => false,
+    isViolated: () => false,
     note: () => {},
   }
   const fault = async (at: FaultRound): Promise<void> => {
@@ -68,7 +68,9 @@ export async function recordPhase(
     if (next !== undefined) await strike(servers, next, history)
   }
   const plan = { timeout, fault, faults: Math.max(1, faults.length), shouldStop: () => false }
-  const { error, outage, unfinished } = await new Phase(workload(assignment), history, plan).run(async () => true)
+  const { error, outage, unfinished } = await new WorkloadRunner(workload(assignment), history, plan).run(
+    async () => true,
+  )
   if (error !== undefined) throw error
   if (unfinished !== undefined) throw new Error(`The history has no end: ${outage?.awaited ?? unfinished}.`)
 }

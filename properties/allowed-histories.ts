@@ -1,9 +1,9 @@
 import { toCanonicalJson } from "../src/engine/data.ts"
 import { initialState, type Model } from "../src/engine/index.ts"
 import type { Observer } from "../src/oracle/history/follow/index.ts"
-import { newStateFinder, type Possible } from "../src/oracle/history/follow/possible-states.ts"
-import { type Events, newEventReader } from "../src/oracle/history/read/event-reader.ts"
-import type { HistoryEvent, Line } from "../src/oracle/history/read/line.ts"
+import { newStateFinder, type PossibleState } from "../src/oracle/history/follow/possible-states.ts"
+import { type EventSchemas, newEventReader } from "../src/oracle/history/read/event-reader.ts"
+import type { HistoryEvent, HistoryLine } from "../src/oracle/history/read/line.ts"
 import type { TraceAutomaton } from "./trace-inclusion.ts"
 
 /** The most states that may explain one history. A larger set is an error, because dropping states could reject a valid history. */
@@ -13,10 +13,10 @@ const statesMax = 10_000
 export const endOfHistory = "end"
 
 /** The definition of a correct system: a model of what its clients can see, and how lines are steps of that model. */
-interface Definition<E extends HistoryEvent, C, S extends object> extends Events {
+interface Definition<E extends HistoryEvent, C, S extends object> extends EventSchemas {
   readonly settings: { parse(config: unknown): C }
   model(config: C, part: string): Model<S>
-  observer(config: C, part: string): Observer<S, Line<E>>
+  observer(config: C, part: string): Observer<S, HistoryLine<E>>
   /** An event for the end of the history, if only then can something be checked. */
   readonly end?: E
 }
@@ -24,8 +24,8 @@ interface Definition<E extends HistoryEvent, C, S extends object> extends Events
 /** What matters of a history so far. */
 interface HistoryPrefix<E extends HistoryEvent, S> {
   /** All states of the visible model that explain it. */
-  readonly states: readonly Possible<S>[]
-  readonly open: readonly Line<E>[]
+  readonly states: readonly PossibleState<S>[]
+  readonly open: readonly HistoryLine<E>[]
   /** The number of the last line that changed anything. Later lines can take the numbers after it. */
   readonly last: number
 }
@@ -45,7 +45,8 @@ export function createHistoryAutomaton<E extends HistoryEvent, C, S extends obje
   const numbers = new Map<string, number>()
   const memo = new Map<string, number | null>()
 
-  const formatStates = (states: readonly Possible<S>[]): string => toCanonicalJson(states.map(({ state }) => state))
+  const formatStates = (states: readonly PossibleState<S>[]): string =>
+    toCanonicalJson(states.map(({ state }) => state))
 
   function numberOf(prefix: HistoryPrefix<E, S>): number {
     const text = `${formatStates(prefix.states)} ${toCanonicalJson(prefix.open)} ${prefix.last}`
@@ -57,7 +58,7 @@ export function createHistoryAutomaton<E extends HistoryEvent, C, S extends obje
     return number
   }
 
-  function applyLine({ states, open, last }: HistoryPrefix<E, S>, line: Line<E>): HistoryPrefix<E, S> {
+  function applyLine({ states, open, last }: HistoryPrefix<E, S>, line: HistoryLine<E>): HistoryPrefix<E, S> {
     const next = finder.after(states, line, line.number, "thorough", statesMax)
     if (next === undefined) throw new RangeError("too many states explain this history")
     return {

@@ -20,7 +20,7 @@ export type { LiveOptions as SurviveLiveOptions, SurviveOptions } from "./comman
 export { type ClusterReport, type SurviveReport, survive } from "./commands/survive/survive.ts"
 export { surviveLive } from "./commands/survive/survive-live.ts"
 export { assertServer, testServer } from "./commands/test/library.ts"
-export type { Progress as TestProgress, SavedCase, TestOptions } from "./commands/test/options.ts"
+export type { SavedCase, TestOptions, TestProgress } from "./commands/test/options.ts"
 export type { Divergence, FeatureResult, RuleResult, TestReport } from "./commands/test/report.ts"
 export {
   type Action,

@@ -1,10 +1,15 @@
 import { pageText } from "../src/cli/print/page-text.ts"
-import { junitText } from "../src/cli/test/junit.ts"
-import { testPage } from "../src/cli/test/page.ts"
+import { formatJunit } from "../src/cli/test/junit.ts"
+import { createTestPage } from "../src/cli/test/page.ts"
 import type { Divergence, TestReport } from "../src/commands/test/report.ts"
-import type { Rule } from "../src/oracle/strict/core/rule.ts"
+import type { StrictRule } from "../src/oracle/strict/core/rule.ts"
 
-const rule = (name: string, kind: Rule["kind"], says: string): Rule => ({ name, kind, says, source: "KIP-98" })
+const rule = (name: string, kind: StrictRule["kind"], says: string): StrictRule => ({
+  name,
+  kind,
+  says,
+  source: "KIP-98",
+})
 
 const hidden = rule("aborted-stay-hidden", "guarantee", "A consumer with read_committed gets no aborted record")
 const marker = rule("markers-take-an-offset", "convention", "The end of a transaction takes one offset")
@@ -75,9 +80,9 @@ export const someReport: TestReport = {
   notes: [],
 }
 
-export const htmlOf = (report: TestReport): string => pageText(testPage({ report }))
+export const htmlOf = (report: TestReport): string => pageText(createTestPage({ report }))
 
-export const xmlOf = (changes: Partial<TestReport>): string => junitText({ report: { ...someReport, ...changes } })
+export const xmlOf = (changes: Partial<TestReport>): string => formatJunit({ report: { ...someReport, ...changes } })
 
 /** What a server may send to break out of XML, HTML, YAML or a terminal. */
 export const nastyText = '</failure>]]><script>alert("&")</script>\n- id: x\r\u001b[2J\u0000\u0085\ud800\uffff\u202e'

@@ -1,16 +1,16 @@
-import { NoAnswer, type Server } from "../src/commands/test/server.ts"
-import { askOf } from "../src/oracle/strict/core/exchange.ts"
+import { MissingResponseError, type TestedServer } from "../src/commands/test/server.ts"
+import { createAsk } from "../src/oracle/strict/core/exchange.ts"
 import { command, oneOf, type StrictModel } from "../src/oracle/strict/core/feature.ts"
-import type { Fields } from "../src/oracle/strict/core/pattern.ts"
-import { guarantee, named } from "../src/oracle/strict/core/rule.ts"
+import type { ExchangeFields } from "../src/oracle/strict/core/pattern.ts"
+import { defineRules, guarantee } from "../src/oracle/strict/core/rule.ts"
 
-const ask = askOf<{
+const ask = createAsk<{
   add: { request: { counter: number; by: number }; answer: { value: number } }
   read: { request: { counter: number }; answer: { value: number } }
   peek: { request: { counter: number }; answer: { value: number } }
 }>()
 
-const rules = named({
+const rules = defineRules({
   adds: guarantee("An addition returns the sum", "arithmetic"),
   reads: guarantee("A read returns the sum", "arithmetic"),
   peeks: guarantee("A peek returns the sum, perhaps late", "arithmetic"),
@@ -51,8 +51,8 @@ export const counters: StrictModel<number[], unknown> = {
 
 /** A server of counters. `alter` gets each right answer, and returns the one to give. With undefined, the server dies. */
 export function counterServer(
-  alter: (f: string, value: number, request: Fields) => number | undefined = (_, value) => value,
-): Server & { readonly open: Set<unknown> } {
+  alter: (f: string, value: number, request: ExchangeFields) => number | undefined = (_, value) => value,
+): TestedServer & { readonly open: Set<unknown> } {
   let isAlive = true
   const open = new Set<unknown>()
   return {
@@ -68,14 +68,14 @@ export function counterServer(
           values[at] = (values[at] ?? 0) + Number(request.by ?? 0)
           const value = alter(f, values[at], request)
           isAlive &&= value !== undefined
-          if (!isAlive) throw new NoAnswer("closed")
+          if (!isAlive) throw new MissingResponseError("closed")
           return { answer: { value } }
         },
         close: async () => void open.delete(values),
       }
     },
     isAlive: async () => isAlive,
-    together: () => {
+    createWorkload: () => {
       throw new Error("Counters have no second phase.")
     },
     versions: () => [],

@@ -1,4 +1,4 @@
-import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { Answers, Requests } from "../../src/wire/kafka/messages.ts"
 import type { Batch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
@@ -68,7 +68,9 @@ function isNewLeader({ kafka }: Difference, exchange: Exchange, run: Run): boole
 function mayHaveLostOffset({ release, exchanges }: Run): boolean {
   const commits = exchanges.filter(({ api }) => api === "TxnOffsetCommit") as Exchange<"TxnOffsetCommit">[]
   const sendersWith = (error: string | undefined): unknown[] =>
-    commits.filter(({ response }) => errorsIn(response)[0]?.error === error).map(({ request }) => request.producerId)
+    commits
+      .filter(({ response }) => collectErrors(response)[0]?.error === error)
+      .map(({ request }) => request.producerId)
   return release === "3.9.1" && sendersWith("INVALID_PRODUCER_EPOCH").some((id) => sendersWith(undefined).includes(id))
 }
 
@@ -124,7 +126,7 @@ export const allowed: readonly Allowed[] = [
     path: /^(Fetch|ListOffsets)/,
     when: (_, { request, response }) =>
       (request as Requests["Fetch"]).isolationLevel === 2 ||
-      errorsIn(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
+      collectErrors(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
   },
   {
     fields: "Fetch: the leader hint in an error",

@@ -1,7 +1,7 @@
-import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import { shrink } from "../../src/commands/test/run/shrink.ts"
-import { drawCalls } from "../../src/oracle/strict/core/cases.ts"
-import type { Call } from "../../src/oracle/strict/core/feature.ts"
+import { generateCalls } from "../../src/oracle/strict/core/cases.ts"
+import type { CommandCall } from "../../src/oracle/strict/core/feature.ts"
 import { startCluster } from "../../src/serve/library.ts"
 import type { Api } from "../../src/wire/kafka/messages.ts"
 import type { Difference, Exchange } from "./exchange.ts"
@@ -27,7 +27,7 @@ export interface Plan {
 /** A difference, with the calls and the requests that led to it. */
 export interface Finding {
   readonly difference: Difference
-  readonly calls: readonly Call[]
+  readonly calls: readonly CommandCall[]
   readonly exchanges: readonly Exchange[]
 }
 
@@ -47,7 +47,7 @@ export async function compareWithKafka(plan: Plan): Promise<Outcome> {
   const isOver = (): boolean => outcome.requests >= plan.requests || (outcome.findings.size > 0 && !plan.listsAll)
   for (let run = 0; run < plan.requests && !isOver(); run += 1) {
     const subject = subjects[run % subjects.length] as Subject
-    const calls = drawCalls(subject.commands, plan.seed * seedStride + run, callsMax)
+    const calls = generateCalls(subject.commands, plan.seed * seedStride + run, callsMax)
     const { exchanges, findings } = await play(plan, subject, calls)
     for (const exchange of exchanges) count(outcome, exchange)
     for (const [kind, { calls }] of findings) {
@@ -73,7 +73,7 @@ const defaultShrinkRuns = 150
 async function play(
   { release, port, set }: Plan,
   subject: Subject,
-  calls: readonly Call[],
+  calls: readonly CommandCall[],
 ): Promise<Pick<Outcome, "findings"> & Pick<Finding, "exchanges">> {
   const findings = new Map<string, Finding>()
   function note({ exchanges }: Pair, played: number): void {
@@ -81,7 +81,7 @@ async function play(
       if (!findings.has(kindOf(difference)))
         findings.set(kindOf(difference), { difference, calls: calls.slice(0, played), exchanges: [...exchanges] })
   }
-  function* watched(pair: Pair): Generator<Call> {
+  function* watched(pair: Pair): Generator<CommandCall> {
     for (const [played, call] of calls.entries()) {
       note(pair, played)
       if (pair.hasDiverged) return
@@ -105,11 +105,11 @@ async function reproduce(
   plan: Plan,
   subject: Subject,
   kind: string,
-  calls: readonly Call[],
+  calls: readonly CommandCall[],
 ): Promise<Finding | undefined> {
   let smallest: Finding | undefined
   let left = plan.shrinks ?? defaultShrinkRuns
-  async function attempt(fewer: readonly Call[]): Promise<readonly Call[] | undefined> {
+  async function attempt(fewer: readonly CommandCall[]): Promise<readonly CommandCall[] | undefined> {
     const found = (await play(plan, subject, fewer)).findings.get(kind)
     smallest = found ?? smallest
     left -= 1
@@ -132,5 +132,5 @@ function count(outcome: Outcome, { api, version, response, isHeld }: Exchange): 
   outcome.requests += 1
   row.requests += 1
   row.versions.add(version)
-  for (const { error } of errorsIn(response ?? {})) row.errors.add(error)
+  for (const { error } of collectErrors(response ?? {})) row.errors.add(error)
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { isNotYet } from "../../src/commands/test/kafka/refusal.ts"
+import { isRetriable } from "../../src/commands/test/kafka/refusal.ts"
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { Connection } from "../../src/wire/kafka/connection.ts"
@@ -82,7 +82,7 @@ export async function awaitCoordinators(server: Connection): Promise<void> {
     const { groups } = await ask(server, "OffsetFetch", { groups: [{ groupId: key, topics: [] }] })
     const { transactionStates } = await ask(server, "DescribeTransactions", { transactionalIds: [key] })
     const results = [...groups, ...transactionStates, await ask(server, "InitProducerId", {})]
-    return !results.some(({ errorCode }) => isNotYet({ error: errorName(errorCode) }))
+    return !results.some(({ errorCode }) => isRetriable({ error: errorName(errorCode) }))
   }
   await waitFor("the coordinators", isReady, often)
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
-import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { ServedCluster } from "../../src/serve/library.ts"
 import type { Address } from "../../src/wire/dial.ts"
 import type { Struct } from "../../src/wire/kafka/codec.ts"
@@ -172,7 +172,8 @@ export class Pair {
   /** Waits for the work that Kafka does after its response. */
   async #awaitEffects({ api, version, request, response = {} as Answers[Api] }: Exchange): Promise<void> {
     const { transactionalId, validateOnly, allowAutoTopicCreation } = request as Struct
-    const mayCreate = api === "Metadata" && (version < 4 || allowAutoTopicCreation) && errorsIn(response).length > 0
+    const mayCreate =
+      api === "Metadata" && (version < 4 || allowAutoTopicCreation) && collectErrors(response).length > 0
     if (mayCreate || (goesToController.test(api) && !(validateOnly && version > 0)))
       await awaitMetadata(this.aside.kafka, this.#prefix)
     if (transactionalId && (api === "EndTxn" || api === "InitProducerId"))

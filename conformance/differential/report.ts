@@ -1,5 +1,5 @@
 import { inspect } from "node:util"
-import { errorsIn } from "../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
 import type { Finding, Outcome } from "./campaign.ts"
 import type { Exchange } from "./exchange.ts"
@@ -15,7 +15,7 @@ const shown = (value: unknown): string =>
 
 function formatResponse({ response, isHeld }: Exchange): string {
   if (response === undefined) return isHeld ? "held" : "no response"
-  const errors = errorsIn(response).map(({ error }) => error)
+  const errors = collectErrors(response).map(({ error }) => error)
   return errors.join() || "ok"
 }
 

@@ -1,16 +1,16 @@
 import fc from "fast-check"
-import type { Call, Generated } from "../../src/oracle/strict/core/feature.ts"
+import type { CommandCall, CommandGenerator } from "../../src/oracle/strict/core/feature.ts"
 import type { Pair } from "./pair.ts"
 
 /** The commands that one run mixes. Each file in `subjects` exports one or more. */
 export interface Subject {
-  readonly commands: ReadonlyMap<string, Generated>
+  readonly commands: ReadonlyMap<string, CommandGenerator>
   /** Sends the requests of each call before it takes the next one. */
-  play(pair: Pair, calls: Iterable<Call>): Promise<void>
+  play(pair: Pair, calls: Iterable<CommandCall>): Promise<void>
 }
 
-export interface Step<State> extends Generated {
-  play(state: State, call: Call): Promise<unknown>
+export interface Step<State> extends CommandGenerator {
+  play(state: State, call: CommandCall): Promise<unknown>
 }
 
 /** Arguments are plain data, and relative, as "one above the current epoch" is. So any part of a run is a run too. */
@@ -21,7 +21,7 @@ export function step<State, Arguments>(
 ): Step<State> {
   return {
     weight,
-    takes: takes as Generated["takes"],
+    takes: takes as CommandGenerator["takes"],
     play: (state, { command: _command, age: _age, ...given }) => play(state, given as Arguments),
   }
 }

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import {
   type KafkaLine as Line,
-  type KafkaOperation as Operation,
-  writesOf,
+  listWrites,
+  type RecordedKafkaOperation as Operation,
 } from "../../src/commands/test/concurrent/kafka/counts.ts"
-import { operationsOf, succeeded } from "../../src/commands/test/concurrent/operations.ts"
+import { pairOperations, succeeded } from "../../src/commands/test/concurrent/operations.ts"
 import { historyOf, judgeHistory } from "../../src/index.ts"
 import { type Recorder, startRecorder } from "../recorder.ts"
 import { missingKinds, valuesOf } from "./operations.ts"
@@ -14,7 +14,7 @@ type Changes = ReadonlyMap<Line, Line>
 
 /** The first write of a transaction that ended so, and the final `read_committed` fetch of its partition. */
 function writeAndRead(operations: readonly Operation[], end: "commit" | "abort") {
-  const write = operations.filter((one) => succeeded(one, end)).flatMap(writesOf)[0]
+  const write = operations.filter((one) => succeeded(one, end)).flatMap(listWrites)[0]
   const read = operations.findLast(
     (one) => succeeded(one, "fetch") && one.request.partition === write?.request.partition,
   )
@@ -77,7 +77,7 @@ describe.each([
 
     test.each(alterations)("is violated if $what", ({ alter, property }) => {
       const parsed = lines.map((line): Line => JSON.parse(line))
-      const changes = alter(operationsOf(parsed))
+      const changes = alter(pairOperations(parsed))
       const altered = parsed.map((line) => JSON.stringify(changes.get(line) ?? line))
       expect(judgeHistory(historyOf(altered))).toMatchObject({ violation: { promise: { name: property } } })
     })

@@ -26,6 +26,6 @@ export async function recordKafka(cluster: KafkaCluster, recording: Recording): 
     await untilAllKinds(history)
     return targetIn(cluster, leader?.id)
   }
-  await recordPhase(history, recording, server.together, target).finally(server.close)
+  await recordPhase(history, recording, server.createWorkload, target).finally(server.close)
   return history
 }

@@ -1,4 +1,4 @@
-import { ruleIn } from "../../src/commands/test/catalog.ts"
+import { parseRuleName } from "../../src/commands/test/catalog.ts"
 import type { TestOptions } from "../../src/commands/test/options.ts"
 import type { Divergence, TestReport } from "../../src/commands/test/report.ts"
 import { testServer } from "../../src/commands/test/test-server.ts"
@@ -34,7 +34,7 @@ export async function catchWrongServer(
     runs: 100,
     timeout: 4,
     onProgress: ({ found }) => {
-      isFound = found.map(ruleIn).includes(server.rule)
+      isFound = found.map(parseRuleName).includes(server.rule)
     },
     shouldStop: () => isFound,
     ...options,

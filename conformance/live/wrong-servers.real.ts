@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { rulesOf } from "../../src/commands/test/catalog.ts"
+import { selectRules } from "../../src/commands/test/catalog.ts"
 import { kafkaModel } from "../../src/oracle/strict/kafka/index.ts"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Address } from "../../src/wire/dial.ts"
@@ -13,12 +13,12 @@ import { catchWrongServer, testThrough } from "./through-filter.ts"
 const features = kafkaModel.features.map(({ name }) => name)
 
 test("each rule has a wrong server", () => {
-  const rules = rulesOf(["kafka"], ["protocol", ...features]).map(({ name }) => name)
+  const rules = selectRules(["kafka"], ["protocol", ...features]).map(({ name }) => name)
   expect(new Set(wrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
 })
 
 test("each rule of the second phase has a wrong server", () => {
-  const rules = rulesOf(["kafka"], ["concurrency"]).map(({ name }) => name)
+  const rules = selectRules(["kafka"], ["concurrency"]).map(({ name }) => name)
   expect(new Set(concurrentWrongServers.map(({ rule }) => rule))).toEqual(new Set(rules))
 })
 

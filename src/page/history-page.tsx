@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks"
-import type { Bar } from "../oracle/history/timeline.ts"
+import type { OperationBar } from "../oracle/history/timeline.ts"
 import { Heading } from "./heading.tsx"
 import type { HistoryPage } from "./page-data.ts"
 import { type Row, rowsOf } from "./rows.ts"
@@ -119,7 +119,7 @@ function TimeRow({ row: { at, cells, remark }, hasRemarks, matters, impossible, 
 const outcomes = { ok: "", event: "", fail: "failed", info: "not known", open: "no response" } as const
 
 interface OperationProps {
-  readonly bar: Bar
+  readonly bar: OperationBar
   readonly isMeant: boolean
   readonly isImpossible: boolean
   readonly isCurrent: boolean

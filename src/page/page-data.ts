@@ -1,6 +1,6 @@
 import type { Where } from "../engine/index.ts"
 import type { DrawnStep, TraceDiagram } from "../formats/picture/picture.ts"
-import type { Timeline } from "../oracle/history/timeline.ts"
+import type { HistoryTimeline } from "../oracle/history/timeline.ts"
 import type { ChaosPage } from "./chaos/data.ts"
 import type { TestPage } from "./test-page-data.ts"
 
@@ -57,7 +57,7 @@ export interface HistoryPage {
   }
   /** The first lines of the operations that contradict each other. */
   readonly matters: readonly number[]
-  readonly timeline: Timeline
+  readonly timeline: HistoryTimeline
 }
 
 /** The page of what a cluster survives. */

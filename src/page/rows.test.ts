@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import type { Bar } from "../oracle/history/timeline.ts"
+import type { OperationBar } from "../oracle/history/timeline.ts"
 import { rowsOf } from "./rows.ts"
 
-const bar = (process: string, from: number, to: number | null): Bar => ({
+const bar = (process: string, from: number, to: number | null): OperationBar => ({
   process,
   request: "reads",
   answer: "1",

@@ -1,4 +1,4 @@
-import type { Bar, Remark, Timeline } from "../oracle/history/timeline.ts"
+import type { HistoryTimeline, OperationBar, TimelineRemark } from "../oracle/history/timeline.ts"
 
 /** A column of the table: a client, or a further one where it has several operations open. */
 export interface Column {
@@ -11,7 +11,7 @@ export interface Column {
 export interface Cell {
   readonly column: number
   readonly rows: number
-  readonly bar?: Bar
+  readonly bar?: OperationBar
 }
 
 /** One moment: a request or a response, or what was noted then. */
@@ -22,14 +22,14 @@ export interface Row {
 }
 
 interface Placed {
-  readonly bar: Bar
+  readonly bar: OperationBar
   readonly column: number
   readonly first: number
   readonly last: number
 }
 
 /** Lays out a history as a table, with time from top to bottom: a bar spans the rows from its request to its response. */
-export function rowsOf({ bars, remarks }: Timeline): {
+export function rowsOf({ bars, remarks }: HistoryTimeline): {
   readonly columns: readonly Column[]
   readonly rows: readonly Row[]
 } {
@@ -80,7 +80,7 @@ interface Moment {
   readonly remark?: string
 }
 
-function momentsOf(bars: readonly Bar[], remarks: readonly Remark[]): readonly Moment[] {
+function momentsOf(bars: readonly OperationBar[], remarks: readonly TimelineRemark[]): readonly Moment[] {
   const moments = [
     ...bars.flatMap(({ from, to }): Moment[] => [
       { key: `request ${from}`, at: from },

@@ -1,4 +1,4 @@
-import type { Line } from "../commands/test/report.ts"
+import type { DivergenceLine } from "../commands/test/report.ts"
 
 /** The page of a test of a live server. */
 export interface TestPage {
@@ -34,7 +34,7 @@ export interface ShownDivergence {
   readonly labels: string
   readonly says: string
   readonly source: string
-  readonly lines: readonly Line[]
+  readonly lines: readonly DivergenceLine[]
   readonly expected: string
   readonly rate: string | undefined
   readonly isKnown: boolean

@@ -1,26 +1,34 @@
-import { onServer, wireOperation } from "../../src/commands/test/zookeeper/translate.ts"
+import { toServerPath, toWireOperation } from "../../src/commands/test/zookeeper/translate.ts"
 import { newRandom } from "../../src/commands/vectors/vector.ts"
-import { drawCalls } from "../../src/oracle/strict/core/cases.ts"
-import type { Steps } from "../../src/oracle/strict/core/exchange.ts"
-import type { Command } from "../../src/oracle/strict/core/feature.ts"
-import { type Imagined, imagine } from "../../src/oracle/strict/core/imagine.ts"
-import type { Fields } from "../../src/oracle/strict/core/pattern.ts"
+import { generateCalls } from "../../src/oracle/strict/core/cases.ts"
+import type { ExchangeSteps } from "../../src/oracle/strict/core/exchange.ts"
+import type { StrictCommand } from "../../src/oracle/strict/core/feature.ts"
+import { type SimulatedExchange, simulate } from "../../src/oracle/strict/core/imagine.ts"
+import type { ExchangeFields } from "../../src/oracle/strict/core/pattern.ts"
 import { zooKeeperModel } from "../../src/oracle/strict/zookeeper/index.ts"
-import type { Operation, Operations, Part, Said } from "../../src/oracle/strict/zookeeper/operations.ts"
-import type { State } from "../../src/oracle/strict/zookeeper/state.ts"
+import type {
+  StrictTreeOperation,
+  StrictTreeResponse,
+  StrictWritePart,
+  StrictZooKeeperOperations,
+} from "../../src/oracle/strict/zookeeper/operations.ts"
+import type { StrictZooKeeperState } from "../../src/oracle/strict/zookeeper/state.ts"
 
 const root = "/r"
 const offer = { servers: 3, create2: true, getChildren2: true, setWatches: true, addWatch: true }
 
 /** The history of a random run, in which each request gets one of the responses that the strict model allows. */
-export function imaginedHistory(commands: ReadonlyMap<string, Command<State>>, seed: number): readonly Fields[] {
-  function* run(): Steps {
+export function imaginedHistory(
+  commands: ReadonlyMap<string, StrictCommand<StrictZooKeeperState>>,
+  seed: number,
+): readonly ExchangeFields[] {
+  function* run(): ExchangeSteps {
     const state = yield* zooKeeperModel.begin(offer)
-    for (const call of drawCalls(commands, seed))
-      yield* (commands.get(call.command) as Command<State>).play(state, call)
+    for (const call of generateCalls(commands, seed))
+      yield* (commands.get(call.command) as StrictCommand<StrictZooKeeperState>).play(state, call)
   }
   const recorder = new Recorder()
-  for (const imagined of imagine(run(), newRandom(seed).below)) recorder.add(imagined)
+  for (const imagined of simulate(run(), newRandom(seed).below)) recorder.add(imagined)
   return [
     { format: "quorate-history/1", system: "zookeeper", config: { nodes: [], sync: "barrier" } },
     ...recorder.lines,
@@ -28,18 +36,18 @@ export function imaginedHistory(commands: ReadonlyMap<string, Command<State>>, s
 }
 
 class Recorder {
-  readonly lines: Fields[] = []
+  readonly lines: ExchangeFields[] = []
   /** By session: the first answer of its last exchange. Events come before it. */
-  readonly #lastAnswer = new Map<unknown, Fields>()
+  readonly #lastAnswer = new Map<unknown, ExchangeFields>()
   /** By session: how many of its kept events are in the history. */
   readonly #kept = new Map<unknown, number>()
   #requests = 0
 
-  add({ exchange: { f, request }, answer }: Imagined): void {
+  add({ exchange: { f, request }, answer }: SimulatedExchange): void {
     const { session: process = 0 } = request
-    const operation = request.operation as Operation | undefined
+    const operation = request.operation as StrictTreeOperation | undefined
     if (operation !== undefined)
-      this.#send(process, [{ ...wireOperation(root, operation) }, answerTo(operation, answer)])
+      this.#send(process, [{ ...toWireOperation(root, operation) }, answerTo(operation, answer)])
     else if (f === "createRoot") this.#send(process, [{ f: "create", path: root, value: "" }, answer])
     else if (f === "connect") {
       this.#send(process, [{ f }, { session: process }])
@@ -47,11 +55,12 @@ class Recorder {
     } else if (f === "close") this.#send(process, [{ f }, answer])
     else if (f === "cut") this.lines.push({ process, type: "event", f: "disconnected" })
     else if (f === "resume") this.lines.push({ process, type: "event", f: "connected" })
-    else if (f === "pipeline") this.#pipeline(request as Operations["pipeline"]["request"], answer.values as string[])
+    else if (f === "pipeline")
+      this.#pipeline(request as StrictZooKeeperOperations["pipeline"]["request"], answer.values as string[])
     else if (f === "events") this.#events(process, answer.events as string[], request.keep === true)
   }
 
-  #send(process: unknown, ...exchanges: (readonly [request: Fields, answer: Fields])[]): void {
+  #send(process: unknown, ...exchanges: (readonly [request: ExchangeFields, answer: ExchangeFields])[]): void {
     const first = this.#requests
     this.#requests += exchanges.length
     const answers = exchanges.map(([, answer], at) => ({ process, op: first + at, type: "ok", ...answer }))
@@ -59,11 +68,14 @@ class Recorder {
       ...exchanges.map(([request], at) => ({ process, op: first + at, type: "invoke", ...request })),
       ...answers,
     )
-    this.#lastAnswer.set(process, answers[0] as Fields)
+    this.#lastAnswer.set(process, answers[0] as ExchangeFields)
   }
 
-  #pipeline({ session, path: inRun, values }: Operations["pipeline"]["request"], read: readonly string[]): void {
-    const path = onServer(root, inRun)
+  #pipeline(
+    { session, path: inRun, values }: StrictZooKeeperOperations["pipeline"]["request"],
+    read: readonly string[],
+  ): void {
+    const path = toServerPath(root, inRun)
     const pairOf = (value: string, at: number) =>
       [
         [{ f: "set", path, value }, {}],
@@ -75,18 +87,27 @@ class Recorder {
   #events(process: unknown, events: readonly string[], keep: boolean): void {
     const lines = events.slice(this.#kept.get(process)).map((text) => {
       const [event, path = ""] = text.split(" ")
-      return { process, type: "event", f: "watch", event, path: onServer(root, path) }
+      return { process, type: "event", f: "watch", event, path: toServerPath(root, path) }
     })
     this.#kept.set(process, keep ? events.length : 0)
-    this.lines.splice(this.lines.indexOf(this.#lastAnswer.get(process) as Fields), 0, ...lines)
+    this.lines.splice(this.lines.indexOf(this.#lastAnswer.get(process) as ExchangeFields), 0, ...lines)
   }
 }
 
-function answerTo(operation: Operation, answer: Fields): Fields {
+function answerTo(operation: StrictTreeOperation, answer: ExchangeFields): ExchangeFields {
   if (answer.error !== undefined) return { type: "fail", error: answer.error }
-  const { zxid, value, isNull, exists, children, created = [], results = [], ...stat } = answer as Partial<Said>
-  const paths = created.map((path) => onServer(root, path))
-  const resultOf = ({ f }: Part, at: number): Fields =>
+  const {
+    zxid,
+    value,
+    isNull,
+    exists,
+    children,
+    created = [],
+    results = [],
+    ...stat
+  } = answer as Partial<StrictTreeResponse>
+  const paths = created.map((path) => toServerPath(root, path))
+  const resultOf = ({ f }: StrictWritePart, at: number): ExchangeFields =>
     f === "create" ? { path: paths.shift() } : f === "set" ? { version: Number(results[at]?.split(" ")[1]) } : {}
   if (operation.f === "multi") return { zxid, results: operation.operations.map(resultOf) }
   // The model compares null data with empty data only where a read cannot lag.

@@ -1,12 +1,12 @@
 import { follow } from "../../src/oracle/history/follow/index.ts"
 import { historyOf } from "../../src/oracle/history/read/history.ts"
-import { linesIn } from "../../src/oracle/history/read/lines-in.ts"
+import { readLines } from "../../src/oracle/history/read/lines-in.ts"
 import type { ZooKeeperEvent as Event } from "../../src/oracle/history/zookeeper/events.ts"
-import { idsIn } from "../../src/oracle/history/zookeeper/ids.ts"
+import { createIdReader } from "../../src/oracle/history/zookeeper/ids.ts"
 import { zooKeeperHistories } from "../../src/oracle/history/zookeeper/index.ts"
 import { visibleZooKeeper } from "../../src/oracle/history/zookeeper/model/model.ts"
 import { zooKeeperObserver } from "../../src/oracle/history/zookeeper/observer.ts"
-import { rulesFor } from "../../src/oracle/history/zookeeper/rules.ts"
+import { inferRules } from "../../src/oracle/history/zookeeper/rules.ts"
 import type { ZooKeeperEvent } from "./zookeeper-history.ts"
 
 /** A verdict on a history of ZooKeeper, and the first impossible line. Nothing is explained, because that takes longer. */
@@ -17,7 +17,7 @@ export interface Judged {
 
 function read(events: readonly ZooKeeperEvent[]) {
   const config = zooKeeperHistories.settings.parse(events[0]?.config)
-  return { config, lines: [...linesIn<Event>(zooKeeperHistories, historyOf(events))] }
+  return { config, lines: [...readLines<Event>(zooKeeperHistories, historyOf(events))] }
 }
 
 export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
@@ -36,8 +36,8 @@ export function byChecker(events: readonly ZooKeeperEvent[]): Judged {
 export function byModel(events: readonly ZooKeeperEvent[], statesMax = 20_000): Judged {
   const { config, lines } = read(events)
   const all = lines.map(({ event }) => event)
-  const ids = idsIn(all)
-  const model = visibleZooKeeper({ ...config, ...rulesFor(config, all, ids) })
+  const ids = createIdReader(all)
+  const model = visibleZooKeeper({ ...config, ...inferRules(config, all, ids) })
   const { verdict, explained } = follow(model, lines, zooKeeperObserver(ids), { statesMax })
   if (verdict === "impossible") return { verdict: "violated", line: lines[explained]?.number }
   return { verdict: verdict === "explained" ? "allowed" : verdict }

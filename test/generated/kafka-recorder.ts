@@ -1,26 +1,35 @@
-import type { Answer } from "../../src/oracle/strict/core/exchange.ts"
-import type { Imagined } from "../../src/oracle/strict/core/imagine.ts"
-import type { Fields } from "../../src/oracle/strict/core/pattern.ts"
-import type { Operations } from "../../src/oracle/strict/kafka/operations/index.ts"
-import type { Batch, Fetch, Produce, Read } from "../../src/oracle/strict/kafka/operations/logs.ts"
-import type { Identity, Instance } from "../../src/oracle/strict/kafka/operations/producers.ts"
+import type { StrictResponse } from "../../src/oracle/strict/core/exchange.ts"
+import type { SimulatedExchange } from "../../src/oracle/strict/core/imagine.ts"
+import type { ExchangeFields } from "../../src/oracle/strict/core/pattern.ts"
+import type { StrictKafkaOperations } from "../../src/oracle/strict/kafka/operations/index.ts"
+import type {
+  OffsetValuePairs,
+  StrictBatch,
+  StrictFetchRequest,
+  StrictProduceRequest,
+} from "../../src/oracle/strict/kafka/operations/logs.ts"
+import type {
+  StrictProducerIdentity,
+  StrictProducerInstance,
+} from "../../src/oracle/strict/kafka/operations/producers.ts"
 
 type Translations = {
-  readonly [f in keyof Operations]?: (
-    request: Operations[f]["request"],
-    answer: Answer<Operations[f]["answer"]>,
+  readonly [f in keyof StrictKafkaOperations]?: (
+    request: StrictKafkaOperations[f]["request"],
+    answer: StrictResponse<StrictKafkaOperations[f]["answer"]>,
   ) => void
 }
 
-type Outcome = { readonly error?: string | undefined } & Fields
+type Outcome = { readonly error?: string | undefined } & ExchangeFields
 
 const client = "client"
 
-const keyOf = (name: string, { producerId, epoch }: Partial<Identity>): string => `${name} ${producerId} ${epoch}`
+const keyOf = (name: string, { producerId, epoch }: Partial<StrictProducerIdentity>): string =>
+  `${name} ${producerId} ${epoch}`
 
 /** Turns those requests of the strict model that a history can show into its lines. */
 export class KafkaRecorder {
-  readonly lines: Fields[] = [{ format: "quorate-history/1", system: "kafka", config: {} }]
+  readonly lines: ExchangeFields[] = [{ format: "quorate-history/1", system: "kafka", config: {} }]
   /** Marks the next fetches as final. */
   isFinal = false
   /** A topic that is made again gets a new name, because the judge checks little after a deletion. */
@@ -30,7 +39,7 @@ export class KafkaRecorder {
   /** The id and the epoch of the open transaction of each process. */
   readonly #open = new Map<string, string>()
 
-  add({ exchange: { f, request }, answer }: Imagined): void {
+  add({ exchange: { f, request }, answer }: SimulatedExchange): void {
     const translations: Readonly<Record<string, (request: never, answer: never) => void>> = this.#translations
     translations[f]?.(request as never, answer as never)
   }
@@ -44,7 +53,7 @@ export class KafkaRecorder {
     fetch: (request, { error, records, highWatermark }) => this.#fetch(request, { error, records, highWatermark }),
     fetchFromSeveral: ({ positions }, { results = [] }) => {
       for (const [at, position] of positions.entries())
-        this.#fetch({ ...position, isolation: "read_uncommitted" }, { records: results[at] as Read })
+        this.#fetch({ ...position, isolation: "read_uncommitted" }, { records: results[at] as OffsetValuePairs })
     },
     offsets: ({ partition, at, isolation }, { error, offset }) => {
       if (at === "earliest" || (at === "latest" && isolation === "read_uncommitted"))
@@ -92,11 +101,11 @@ export class KafkaRecorder {
     return `t${this.#topics}-${partition}`
   }
 
-  #processOf(by: Instance): string {
+  #processOf(by: StrictProducerInstance): string {
     return this.#processes.get(keyOf(by.name, by)) as string
   }
 
-  #inTransaction(by: Instance, { error }: Outcome): string {
+  #inTransaction(by: StrictProducerInstance, { error }: Outcome): string {
     const process = this.#processOf(by)
     if (error !== undefined || this.#open.has(process)) return process
     this.#open.set(process, keyOf(by.name, by))
@@ -104,7 +113,7 @@ export class KafkaRecorder {
     return process
   }
 
-  #produce(process: string, write: Batch & Partial<Produce>, { error, offset }: Outcome): void {
+  #produce(process: string, write: StrictBatch & Partial<StrictProduceRequest>, { error, offset }: Outcome): void {
     const { partition, records, acks = "all", producer, isCut } = write
     if (acks === "2") return
     const numbers = producer && { producer: { id: producer.id, epoch: producer.epoch }, sequence: producer.sequence }
@@ -112,11 +121,11 @@ export class KafkaRecorder {
     this.#record(process, "produce", request, isCut === true || acks === "0" ? { type: "info" } : { error, offset })
   }
 
-  #fetch({ partition, offset, isolation }: Omit<Fetch, "wait">, answer: Outcome): void {
+  #fetch({ partition, offset, isolation }: Omit<StrictFetchRequest, "wait">, answer: Outcome): void {
     this.#record(client, "fetch", { partition: this.#name(partition), offset, isolation, final: this.isFinal }, answer)
   }
 
-  #record(process: string, f: string, request: Fields, { error, ...answer }: Outcome): void {
+  #record(process: string, f: string, request: ExchangeFields, { error, ...answer }: Outcome): void {
     const op = this.lines.length
     this.lines.push(
       { process, op, type: "invoke", f, ...request },

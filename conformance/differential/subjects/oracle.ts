@@ -1,8 +1,8 @@
 import type { Socket } from "node:net"
-import { Brokers } from "../../../src/commands/test/kafka/brokers.ts"
-import { clientOn } from "../../../src/commands/test/kafka/cluster.ts"
-import { Run } from "../../../src/commands/test/run/play.ts"
-import { commandsOf } from "../../../src/oracle/strict/core/feature.ts"
+import { TestedBrokers } from "../../../src/commands/test/kafka/brokers.ts"
+import { createClient } from "../../../src/commands/test/kafka/cluster.ts"
+import { CaseRunner } from "../../../src/commands/test/run/play.ts"
+import { collectCommands } from "../../../src/oracle/strict/core/feature.ts"
 import { kafkaModel } from "../../../src/oracle/strict/kafka/index.ts"
 import { readRequest, writeAnswer } from "../../../src/wire/kafka/server-side.ts"
 import { listen } from "../../../src/wire/listen.ts"
@@ -27,21 +27,25 @@ const oldFormats = [
 
 /** The commands of `quorate test`. Its client connects to a relay, which hands each request to both servers. */
 export const oracle: Subject = {
-  commands: new Map([...commandsOf(kafkaModel.features)].filter(([name]) => name !== timed)),
+  commands: new Map([...collectCommands(kafkaModel.features)].filter(([name]) => name !== timed)),
   async play(pair, calls) {
     const relay = await listen((socket) => void forward(pair, socket).catch(() => socket.destroy()))
-    const brokers = new Brokers(
+    const brokers = new TestedBrokers(
       { addresses: new Map([[1, relay.address]]), offered: pair.aside.served.offered, hasAuthorizer: false },
       { prefix: pair.named("o"), timeout: 60_000, access: {}, allowAdvertised: false, allowShared: true },
     )
     const isOver = (): boolean => pair.hasDiverged
-    const client = clientOn(brokers.newLink(isOver, [...oldFormats, "ConsumerGroupHeartbeat v0"]))
+    const client = createClient(brokers.newLink(isOver, [...oldFormats, "ConsumerGroupHeartbeat v0"]))
     const features = kafkaModel.features.filter(({ lacks }) => lacks?.(brokers.offer) === undefined)
     try {
-      await new Run(client, { isOver, patience: () => 0 }).all({ ...kafkaModel, features }, brokers.offer, calls)
+      await new CaseRunner(client, { isOver, lagTimeout: () => 0 }).all(
+        { ...kafkaModel, features },
+        brokers.offer,
+        calls,
+      )
     } finally {
       await client.close()
-      await brokers.openings.close()
+      await brokers.prejoinedGroups.close()
       await relay.close()
     }
   },

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
-import { errorsIn } from "../../../src/commands/test/kafka/terms/refusals.ts"
+import { collectErrors } from "../../../src/commands/test/kafka/terms/refusals.ts"
 import { ownPrefix } from "../../../src/commands/test/options.ts"
 import { cacheFolder, jarsOf } from "../../../src/real-servers/jars.ts"
 import { javaProgram } from "../../../src/real-servers/java.ts"
@@ -111,7 +111,7 @@ async function compiledPolicy(release: KafkaRelease): Promise<string> {
 
 async function grant(cluster: KafkaCluster, { rights, quotas }: KafkaConfiguration): Promise<void> {
   const patiently = { timeout: 60_000, connectTimeout: 60_000 }
-  const isDone = (answer: unknown): boolean => answer !== undefined && errorsIn(answer).length === 0
+  const isDone = (answer: unknown): boolean => answer !== undefined && collectErrors(answer).length === 0
   const ops = Object.entries(quotas).map(([key, value]) => ({ key, value: Number(value) }))
   const entries = [{ entity: [{ entityType: "user", entityName: rights ?? "listed" }], ops }]
   if (ops.length > 0)

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util"
-import { plainLook } from "../../../src/commands/test/messages/look.ts"
-import { reportLines } from "../../../src/commands/test/messages/report-lines.ts"
+import { plainStyle } from "../../../src/commands/test/messages/look.ts"
+import { formatReport } from "../../../src/commands/test/messages/report-lines.ts"
 import type { TestReport } from "../../../src/commands/test/report.ts"
 import { testServer } from "../../../src/commands/test/test-server.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
@@ -47,7 +47,7 @@ if ((system !== "kafka" && system !== "zookeeper") || !Number.isInteger(first) |
 const failed: number[] = []
 for (let seed = first; seed < first + count; seed += 1) {
   const report = await (system === "kafka" ? testKafka : testZooKeeper)(seed).catch(String)
-  say(`${typeof report === "string" ? report : reportLines({ report }, plainLook).join("\n")}\n`)
+  say(`${typeof report === "string" ? report : formatReport({ report }, plainStyle).join("\n")}\n`)
   if (typeof report === "string" || report.divergences.length > 0) failed.push(seed)
 }
 say(

@@ -9,13 +9,13 @@ import { duration, oneOf, parse } from "../input/arguments.ts"
 import type { Io } from "../io.ts"
 import { pageFile, writePages } from "../print/page-file.ts"
 import { judgeHelp } from "./help.ts"
-import { detailLines, verdictLines, witnessLines } from "./lines.ts"
-import { historyPage } from "./page.ts"
-import type { Judged } from "./sentences.ts"
-import { configFor, settingOptions } from "./settings.ts"
-import { newStopping, type Stopping } from "./stopping.ts"
+import { formatDetails, formatVerdict, formatWitness } from "./lines.ts"
+import { createHistoryPage } from "./page.ts"
+import type { CheckedHistory } from "./sentences.ts"
+import { readConfig, settingOptions } from "./settings.ts"
+import { newStopConditions, type StopConditions } from "./stopping.ts"
 
-const parsed = (args: readonly string[]) =>
+const parseArguments = (args: readonly string[]) =>
   parse("judge", args, {
     budget: { type: "string" },
     format: { type: "string" },
@@ -23,22 +23,22 @@ const parsed = (args: readonly string[]) =>
     html: { type: "string" },
     ...settingOptions,
   })
-type Values = ReturnType<typeof parsed>["values"]
+type Values = ReturnType<typeof parseArguments>["values"]
 
 /** `quorate judge HISTORY…`: whether a correct system could have given the responses that clients recorded. */
 export function judge(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): number {
-  const { values, positionals } = parsed(args)
+  const { values, positionals } = parseArguments(args)
   if (values.help === true) return help(judgeHelp)
   if (positionals.length === 0)
     throw new QuorateError("USAGE", "judge: expected a history file, or - for standard input, found none")
-  const stopping = newStopping(io, duration("budget", values.budget))
+  const stopping = newStopConditions(io, duration("budget", values.budget))
   const html = pageFile(values.html)
   const results = positionals.map((file) => {
     const judged = withPrintableErrors(() => judgeFile(file, values, stopping, io))
     return {
       code: exitCodeOf(judged.report, io),
-      json: values.json === true && jsonOf(judged, values.witness === true),
-      pages: html === undefined ? [] : [historyPage(judged, stopping)],
+      json: values.json === true && toJson(judged, values.witness === true),
+      pages: html === undefined ? [] : [createHistoryPage(judged, stopping)],
     }
   })
   if (values.json === true) {
@@ -55,19 +55,24 @@ export function judge(args: readonly string[], { io, help }: Pick<Context, "io" 
 }
 
 /** Prints the verdict as soon as it is known, unless the result is JSON. */
-function judgeFile(file: string, values: Values, { shouldStop, isOverdue, cause }: Stopping, io: Io): Judged {
+function judgeFile(
+  file: string,
+  values: Values,
+  { shouldStop, isOverdue, cause }: StopConditions,
+  io: Io,
+): CheckedHistory {
   const print = (lines: () => readonly string[]): void => {
     if (values.json !== true) for (const line of lines()) io.out(line)
   }
   const history = historyInFile(file, { format: oneOf("format", values.format, historyFormats), shouldStop: isOverdue })
   const report = judgeHistory(history, {
     shouldStop,
-    config: configFor(history, values),
-    onVerdict: (verdict) => print(() => verdictLines(history.name, verdict, io)),
+    config: readConfig(history, values),
+    onVerdict: (verdict) => print(() => formatVerdict(history.name, verdict, io)),
   })
   const judged = { history, report, cause: cause() }
-  print(() => detailLines(judged, io))
-  if (values.witness === true) print(() => witnessLines(report, io))
+  print(() => formatDetails(judged, io))
+  if (values.witness === true) print(() => formatWitness(report, io))
   return judged
 }
 
@@ -87,7 +92,7 @@ function exitCodeOf({ verdict, stoppedAt }: HistoryReport, io: Io): number {
 }
 
 /** The witness is made only when it is read. */
-function jsonOf({ history, report }: Judged, isWitness: boolean): object {
+function toJson({ history, report }: CheckedHistory, isWitness: boolean): object {
   const keys = Object.keys(report).filter((key) => key !== "violation" && key !== "witness")
   const fields = Object.fromEntries(keys.map((key) => [key, report[key as keyof HistoryReport]]))
   return { history: history.name, ...fields, ...report.violation, ...(isWitness && { witness: report.witness }) }

@@ -1,7 +1,7 @@
 import { formatLabelled, widest } from "../../support/columns.ts"
-import { type Setting, settings } from "./settings.ts"
+import { type HistorySetting, settings } from "./settings.ts"
 
-function usageOf({ option, shape }: Setting): string {
+function formatUsage({ option, shape }: HistorySetting): string {
   if (shape.type === "boolean") return `--[no-]${option}`
   let value = "VALUE"
   if (shape.type === "array") value = "A,B"
@@ -9,11 +9,11 @@ function usageOf({ option, shape }: Setting): string {
   return `--${option} ${shape.enum?.join("|") ?? value}`
 }
 
-const column = widest(settings.map(usageOf)) + 4
+const column = widest(settings.map(formatUsage)) + 4
 
 const settingLines = settings.flatMap((one, at) => [
   ...(one.system === settings[at - 1]?.system ? [] : ["", `Settings for ${one.system}`]),
-  ...formatLabelled(`  ${usageOf(one)}`, column, one.shape.description ?? "", 120),
+  ...formatLabelled(`  ${formatUsage(one)}`, column, one.shape.description ?? "", 120),
 ])
 
 export const judgeHelp = `quorate judge HISTORY…

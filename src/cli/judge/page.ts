@@ -1,13 +1,21 @@
-import { timelineOf } from "../../oracle/history/judge-history.ts"
+import { createTimeline } from "../../oracle/history/judge-history.ts"
 import type { HistoryPage } from "../../page/page-data.ts"
-import { impossibleText, type Judged, marks, meanings, notJudged, otherViolations, placeOf } from "./sentences.ts"
-import type { Stopping } from "./stopping.ts"
+import {
+  type CheckedHistory,
+  describeOtherViolations,
+  describeUnchecked,
+  describeViolation,
+  marks,
+  meanings,
+  positionLabel,
+} from "./sentences.ts"
+import type { StopConditions } from "./stopping.ts"
 
 /** The page of a history that was checked. */
-export function historyPage(judged: Judged, { isOverdue, cause }: Stopping): HistoryPage {
+export function createHistoryPage(judged: CheckedHistory, { isOverdue, cause }: StopConditions): HistoryPage {
   const { history, report } = judged
   const { verdict, violation } = report
-  const timeline = timelineOf(history, report)
+  const timeline = createTimeline(history, report)
   return {
     kind: "history",
     title: `${verdict} · ${history.name} · Quorate`,
@@ -15,15 +23,15 @@ export function historyPage(judged: Judged, { isOverdue, cause }: Stopping): His
     verdict: `${marks[verdict]} ${verdict}: ${meanings[verdict]}`,
     says: "The operations of each client, from top to bottom",
     notes: [
-      ...otherViolations(judged),
-      ...notJudged(judged),
+      ...describeOtherViolations(judged),
+      ...describeUnchecked(judged),
       ...(isOverdue() ? [`${cause()}, so the operations below may end too early.`] : []),
     ],
-    place: placeOf(history),
+    place: positionLabel(history),
     ...(violation && {
       impossible: {
         at: violation.line,
-        says: impossibleText(violation),
+        says: describeViolation(violation),
         allowed: violation.allowed,
         ...(violation.promise && { property: violation.promise.says }),
         ...(violation.anomaly && { anomaly: violation.anomaly }),

@@ -3,7 +3,7 @@ import type { HistoryReport, HistoryViolation, ToldOperation } from "../../oracl
 import { formatNumber } from "../../support/text.ts"
 
 /** A history with its verdict. */
-export interface Judged {
+export interface CheckedHistory {
   readonly history: History
   readonly report: HistoryReport
   /** What has stopped the work, if anything has. */
@@ -21,27 +21,29 @@ export const meanings = {
 export const marks = { allowed: "✓", violated: "✗", undecided: "?", unreached: "?" } as const
 
 /** What the numbers of a history count. */
-export const placeOf = ({ counts }: History): string => (counts === "events" ? "Event" : "Line")
+export const positionLabel = ({ counts }: History): string => (counts === "events" ? "Event" : "Line")
 
 /** An operation in a sentence. */
-export const textOf = ({ process, request, answer }: ToldOperation): string =>
+export const describeOperation = ({ process, request, answer }: ToldOperation): string =>
   `client ${process} ${request} → ${answer}`
 
 /** The impossible response in a sentence. */
-export const impossibleText = ({ operation, matters }: HistoryViolation): string =>
-  matters.length === 0 ? "this response is impossible. There was no time left to explain it." : textOf(operation)
+export const describeViolation = ({ operation, matters }: HistoryViolation): string =>
+  matters.length === 0
+    ? "this response is impossible. There was no time left to explain it."
+    : describeOperation(operation)
 
 /** One entry for each further kind of violation. */
-export const otherViolations = ({ history, report }: Judged): readonly string[] =>
+export const describeOtherViolations = ({ history, report }: CheckedHistory): readonly string[] =>
   (report.others ?? []).map((one) => {
     const names = [one.promise?.name, one.anomaly && `Jepsen: ${one.anomaly}`].filter(Boolean).join("; ")
-    return `Also ${placeOf(history).toLowerCase()} ${one.line}${names && ` (${names})`}: ${impossibleText(one)}`
+    return `Also ${positionLabel(history).toLowerCase()} ${one.line}${names && ` (${names})`}: ${describeViolation(one)}`
   })
 
 /** What was not checked, and why. */
-export function notJudged({ history, report, cause }: Judged): readonly string[] {
+export function describeUnchecked({ history, report, cause }: CheckedHistory): readonly string[] {
   const { stoppedAt, undecided, leftOut } = report
-  const place = placeOf(history).toLowerCase()
+  const place = positionLabel(history).toLowerCase()
   const when = stoppedAt
     ? `after ${place} ${formatNumber(stoppedAt)} was read`
     : "before the first operation was checked"

@@ -1,5 +1,5 @@
 import { settingsBySystem } from "../../oracle/history/judge-history.ts"
-import { type History, headerOf } from "../../oracle/history/read/history.ts"
+import { type History, readHeader } from "../../oracle/history/read/history.ts"
 import { unlessStopped } from "../../oracle/history/read/limits.ts"
 import { QuorateError } from "../../support/errors.ts"
 import type { SchemaShape } from "../../support/shape.ts"
@@ -7,7 +7,7 @@ import { formatList } from "../../support/text.ts"
 import { type Options, oneOf } from "../input/arguments.ts"
 
 /** A key of a system's `config`, as an option. */
-export interface Setting {
+export interface HistorySetting {
   readonly system: string
   readonly key: string
   /** Without the hyphens before it. */
@@ -15,7 +15,7 @@ export interface Setting {
   readonly shape: SchemaShape
 }
 
-export const settings: readonly Setting[] = [...settingsBySystem].flatMap(([system, keys]) =>
+export const settings: readonly HistorySetting[] = [...settingsBySystem].flatMap(([system, keys]) =>
   Object.entries(keys).map(([key, shape]) => ({
     system,
     key,
@@ -35,17 +35,21 @@ export const settingOptions: Options = Object.fromEntries(
 type Values = Readonly<Record<string, unknown>>
 
 /** The `config` that the options give a history. */
-export function configFor(history: History, values: Values): Values {
+export function readConfig(history: History, values: Values): Values {
   const given = settings.filter(({ option }) => (values[option] ?? values[`no-${option}`]) !== undefined)
-  const system = given.length === 0 ? undefined : unlessStopped(() => headerOf(history).system)
+  const system = given.length === 0 ? undefined : unlessStopped(() => readHeader(history).system)
   if (system === undefined || !settingsBySystem.has(system)) return {}
   const own = given.filter((one) => one.system === system)
   const foreign = given.find(({ option }) => !own.some((one) => one.option === option))
-  if (foreign !== undefined) throw notFor(history, system, foreign)
-  return Object.fromEntries(own.map((one) => [one.key, givenValue(one, values)]))
+  if (foreign !== undefined) throw newWrongSystemError(history, system, foreign)
+  return Object.fromEntries(own.map((one) => [one.key, readValue(one, values)]))
 }
 
-function notFor({ name }: History, system: string, { option, system: owner }: Setting): QuorateError {
+function newWrongSystemError(
+  { name }: History,
+  system: string,
+  { option, system: owner }: HistorySetting,
+): QuorateError {
   const valid = settings.filter((one) => one.system === system).map((one) => `--${one.option}`)
   const has = valid.length === 0 ? "no settings" : formatList(valid)
   return new QuorateError(
@@ -54,7 +58,7 @@ function notFor({ name }: History, system: string, { option, system: owner }: Se
   )
 }
 
-function givenValue({ option, shape }: Setting, values: Values): unknown {
+function readValue({ option, shape }: HistorySetting, values: Values): unknown {
   const given = values[option]
   if (given === true && values[`no-${option}`] === true)
     throw new QuorateError("USAGE", `judge: expected --${option} or --no-${option}, found both`)

@@ -1,7 +1,7 @@
 import type { Io } from "../io.ts"
 
 /** When the work of `judge` must end. */
-export interface Stopping {
+export interface StopConditions {
   /** For the checkers. */
   readonly shouldStop: () => boolean
   /** For reading. That may go on a little longer, because an explanation and a page read the history again. */
@@ -13,7 +13,7 @@ export interface Stopping {
 const graceSeconds = 0.3
 
 /** `budget` is in seconds from now. */
-export function newStopping(io: Io, budget = Number.POSITIVE_INFINITY): Stopping {
+export function newStopConditions(io: Io, budget = Number.POSITIVE_INFINITY): StopConditions {
   let end = io.now() + budget
   function secondsOver(): number {
     const now = io.now()

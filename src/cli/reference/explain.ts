@@ -1,6 +1,6 @@
 import { join } from "node:path"
-import { liveSystems, ruleIn, rulesOf } from "../../commands/test/catalog.ts"
-import { kindText, titles } from "../../commands/test/messages/sentences.ts"
+import { liveSystems, parseRuleName, selectRules } from "../../commands/test/catalog.ts"
+import { formatRuleKind, titles } from "../../commands/test/messages/sentences.ts"
 import { propertiesNamed } from "../../engine/index.ts"
 import { findEntry, readBugs } from "../../formats/spec/bugs.ts"
 import { allGlossaryEntries, type GlossaryEntry } from "../../formats/spec/glossary.ts"
@@ -89,10 +89,12 @@ function propertyCalled(given: string, { systems }: Context): GlossaryEntry | un
 
 /** A rule of `quorate test`. Both systems may have one of this name. */
 function liveRuleCalled(given: string): GlossaryEntry | undefined {
-  const rules = rulesOf(liveSystems).filter(({ name }) => name === ruleIn(given))
+  const rules = selectRules(liveSystems).filter(({ name }) => name === parseRuleName(given))
   const [rule] = rules
   if (rule === undefined) return undefined
-  const places = rules.map((one) => `${titles[one.system]}'s feature ${one.feature} (${kindText(one, one.system)})`)
+  const places = rules.map(
+    (one) => `${titles[one.system]}'s feature ${one.feature} (${formatRuleKind(one, one.system)})`,
+  )
   return {
     term: rule.name,
     also: [],

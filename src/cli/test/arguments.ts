@@ -1,6 +1,6 @@
 import { namesIn, parse } from "../input/arguments.ts"
 
-export const testArguments = (args: readonly string[]) =>
+export const parseTestArguments = (args: readonly string[]) =>
   parse("test", args, {
     feature: { type: "string", multiple: true },
     runs: { type: "string" },
@@ -22,6 +22,6 @@ export const testArguments = (args: readonly string[]) =>
     rules: { type: "boolean" },
   })
 
-export type Values = ReturnType<typeof testArguments>["values"]
+export type TestArguments = ReturnType<typeof parseTestArguments>["values"]
 
-export const featuresIn = ({ feature }: Values): readonly string[] | undefined => namesIn(feature)
+export const parseFeatures = ({ feature }: TestArguments): readonly string[] | undefined => namesIn(feature)

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { type FakeZooKeeper, startFakeZooKeeper } from "../../../test/fake-zookeeper/index.ts"
 import { fileIn, quorate, quorateLive, toyRoot } from "../../../test/toy-io.ts"
-import { liveSystems, rulesOf } from "../../commands/test/catalog.ts"
+import { liveSystems, selectRules } from "../../commands/test/catalog.ts"
 import { packageRoot } from "../../support/package-root.ts"
 import type { Io } from "../io.ts"
 
@@ -83,7 +83,7 @@ describe("a mistake is refused before the test begins", () => {
 })
 
 test("--rules lists every rule without a server, or those of a system and a feature", async () => {
-  expect(JSON.parse((await run(["--rules", "--json"])).out)).toEqual({ rules: rulesOf(liveSystems) })
+  expect(JSON.parse((await run(["--rules", "--json"])).out)).toEqual({ rules: selectRules(liveSystems) })
   const { out } = await run(["--rules", "zookeeper", "--feature", "multi"])
   expect(out).toMatch(/^ZooKeeper: multi\n {2}\S+ \(guarantee\)\n.*Source: .*\(as ZooKeeper does it\)/s)
   expect(out).not.toContain("ZooKeeper: nodes")

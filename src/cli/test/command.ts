@@ -3,12 +3,12 @@ import { escapeControlCharacters } from "../../support/printable.ts"
 import type { Context } from "../context.ts"
 import type { Exit } from "../exit.ts"
 import type { Io } from "../io.ts"
-import { testArguments, type Values } from "./arguments.ts"
+import { parseTestArguments, type TestArguments } from "./arguments.ts"
 import { testHelp } from "./help.ts"
 
 /** `quorate test URL`: whether a live server responds as Kafka or ZooKeeper does. */
 export function test(args: readonly string[], { io, help }: Pick<Context, "io" | "help">): Exit {
-  const { values, positionals } = testArguments(args)
+  const { values, positionals } = parseTestArguments(args)
   if (values.help === true) return help(testHelp)
   if (positionals.length > 1)
     throw new QuorateError(
@@ -23,7 +23,7 @@ export function test(args: readonly string[], { io, help }: Pick<Context, "io" |
 }
 
 /** Other commands do not load the wire layer, so it is imported only here. */
-async function start(url: string | undefined, values: Values, io: Io): Promise<number> {
+async function start(url: string | undefined, values: TestArguments, io: Io): Promise<number> {
   if (values.rules === true) return (await import("./rules.ts")).listRules(url, values, io)
   if (url === undefined)
     throw new QuorateError("USAGE", "test: expected a URL such as kafka://localhost:9092, found none")

@@ -2,20 +2,25 @@ import type { TestReport } from "../../commands/test/report.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import { wrapText } from "../../support/text.ts"
 import type { Io } from "../io.ts"
-import type { Values } from "./arguments.ts"
+import type { TestArguments } from "./arguments.ts"
 
-type Names = readonly (keyof Values)[]
+type Names = readonly (keyof TestArguments)[]
 
 const toConnect: Names = ["command-config", "allow-advertised", "allow-shared", "timeout"]
 /** The command of `--fault` is left out, because it may hold a secret. */
 const toRepeat: Names = [...toConnect, "feature", "seed", "runs", "budget", "parallel", "known", "replay"]
 
 /** The commands that replay or accept new divergences. `saved` is the file that holds their cases. */
-export function nextSteps(report: TestReport, values: Values, saved: string | undefined, io: Io): readonly string[] {
+export function formatNextSteps(
+  report: TestReport,
+  values: TestArguments,
+  saved: string | undefined,
+  io: Io,
+): readonly string[] {
   const fresh = report.divergences.filter(({ isKnown }) => !isKnown)
   const step = (says: string, kept: Names, ...more: readonly string[]): readonly string[] => [
     ...wrapText(says, io.width),
-    `  ${formatCommandLine(io.program, "test", report.url, ...wordsOf(values, kept), ...more)}`,
+    `  ${formatCommandLine(io.program, "test", report.url, ...toArguments(values, kept), ...more)}`,
   ]
   if (fresh.length === 0) return []
   const file = saved ?? values.replay
@@ -37,7 +42,7 @@ export function nextSteps(report: TestReport, values: Values, saved: string | un
   ]
 }
 
-const wordsOf = (values: Values, names: Names): readonly string[] =>
+const toArguments = (values: TestArguments, names: Names): readonly string[] =>
   names.flatMap((name) =>
     [values[name] ?? []].flat().flatMap((value) => {
       if (typeof value === "boolean") return [`--${name}`]

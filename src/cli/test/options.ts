@@ -1,24 +1,24 @@
-import { type LiveSystem, ruleIn, rulesOf } from "../../commands/test/catalog.ts"
+import { type LiveSystem, parseRuleName, selectRules } from "../../commands/test/catalog.ts"
 import { shellFault } from "../../commands/test/concurrent/shell-fault.ts"
 import { readCases } from "../../commands/test/files/cases.ts"
 import { readKnown } from "../../commands/test/files/known.ts"
-import { most, type SavedCase, type TestOptions } from "../../commands/test/options.ts"
+import { maxima, type SavedCase, type TestOptions } from "../../commands/test/options.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { duration, seedNumber, wholeNumber } from "../input/arguments.ts"
-import { featuresIn, type Values } from "./arguments.ts"
+import { parseFeatures, type TestArguments } from "./arguments.ts"
 
 /** Reads the options, and the files that they name. */
-export function optionsOf(values: Values, system: LiveSystem): TestOptions {
+export function readOptions(values: TestArguments, system: LiveSystem): TestOptions {
   const timeout = duration("timeout", values.timeout)
-  if (timeout !== undefined && timeout > most.timeout)
-    throw new QuorateError("USAGE", `--timeout: expected at most ${most.timeout}s, found ${values.timeout}`)
+  if (timeout !== undefined && timeout > maxima.timeout)
+    throw new QuorateError("USAGE", `--timeout: expected at most ${maxima.timeout}s, found ${values.timeout}`)
   if (values.fault?.trim() === "") throw new QuorateError("USAGE", "--fault: expected a command, found nothing")
   return {
-    features: featuresIn(values),
+    features: parseFeatures(values),
     runs: wholeNumber("runs", values.runs, 1),
     budget: duration("budget", values.budget),
     seed: seedNumber(values.seed),
-    parallel: wholeNumber("parallel", values.parallel, 1, most.parallel),
+    parallel: wholeNumber("parallel", values.parallel, 1, maxima.parallel),
     timeout,
     clientProperties: values["command-config"],
     allowAdvertised: values["allow-advertised"],
@@ -27,17 +27,17 @@ export function optionsOf(values: Values, system: LiveSystem): TestOptions {
     faults: wholeNumber("faults", values.faults, 1),
     record: values.record,
     known: values.known?.flatMap((file) => readKnown(file, system)),
-    replay: values.replay === undefined ? undefined : casesToReplay(values.replay, values, system),
+    replay: values.replay === undefined ? undefined : readReplayCases(values.replay, values, system),
   }
 }
 
-function casesToReplay(file: string, values: Values, system: LiveSystem): readonly SavedCase[] {
+function readReplayCases(file: string, values: TestArguments, system: LiveSystem): readonly SavedCase[] {
   const useless = (["seed", "runs"] as const).find((option) => values[option] !== undefined)
   if (useless !== undefined)
     throw new QuorateError("USAGE", `--replay runs each saved case once, so it takes no --${useless}`)
-  const features = featuresIn(values)
-  const rules = rulesOf([system], features).map(({ name }) => name)
-  const cases = readCases(file, system).filter(({ id }) => rules.includes(ruleIn(id)))
+  const features = parseFeatures(values)
+  const rules = selectRules([system], features).map(({ name }) => name)
+  const cases = readCases(file, system).filter(({ id }) => rules.includes(parseRuleName(id)))
   if (cases.length === 0) throw new QuorateError("USAGE", `${file} has no case of ${features?.join(" or ")}`)
   return cases
 }

@@ -1,22 +1,22 @@
 import { markOf } from "../../commands/test/messages/divergence-lines.ts"
 import {
-  effortText,
+  describeCoverage,
+  describeRepeatRate,
+  describeVerdict,
   failsTest,
-  findingText,
-  inOrder,
-  kindText,
-  rateText,
-  remarks,
-  type Tested,
+  formatRuleKind,
+  listRemarks,
+  sortDivergences,
+  type TestReportView,
   titles,
   verdictMarks,
 } from "../../commands/test/messages/sentences.ts"
-import { featureHeads, featureRows, ruleMark } from "../../commands/test/messages/table.ts"
+import { createFeatureRows, featureHeads, ruleMark } from "../../commands/test/messages/table.ts"
 import type { TestPage } from "../../page/test-page-data.ts"
 import { formatNumber } from "../../support/text.ts"
 
 /** The page of a test of a live server. */
-export function testPage(tested: Tested): TestPage {
+export function createTestPage(tested: TestReportView): TestPage {
   const { report } = tested
   const { verdict, system, url } = report
   return {
@@ -24,23 +24,23 @@ export function testPage(tested: Tested): TestPage {
     title: `${verdict} · ${url} · Quorate`,
     verdict: `${verdictMarks[verdict]} ${verdict}`,
     isBroken: verdict === "violated",
-    says: findingText(report),
-    source: effortText(tested),
-    notes: remarks(tested),
+    says: describeVerdict(report),
+    source: describeCoverage(tested),
+    notes: listRemarks(tested),
     original: titles[system],
     heads: featureHeads,
-    features: featureRows(tested).map(({ feature, ...row }) => ({
+    features: createFeatureRows(tested).map(({ feature, ...row }) => ({
       ...row,
       rules: feature.rules.map((rule) => ({
         ...rule,
         mark: ruleMark(rule),
-        kind: kindText(rule, system),
+        kind: formatRuleKind(rule, system),
         count: `${formatNumber(rule.checks)}${rule.failures === 0 ? "" : `, ${formatNumber(rule.failures)} wrong`}`,
       })),
     })),
-    divergences: inOrder(report).map((one) => {
+    divergences: sortDivergences(report).map((one) => {
       const { id, rule, feature, lines, expected, isKnown } = one
-      const labels = [...(isKnown ? ["known"] : []), feature, kindText(rule, system)].join(", ")
+      const labels = [...(isKnown ? ["known"] : []), feature, formatRuleKind(rule, system)].join(", ")
       const { says, source } = rule
       return {
         id,
@@ -50,7 +50,7 @@ export function testPage(tested: Tested): TestPage {
         source,
         lines,
         expected,
-        rate: rateText(one),
+        rate: describeRepeatRate(one),
         isKnown,
         isBad: failsTest(one),
       }

@@ -1,7 +1,7 @@
-import { casesText } from "../../commands/test/files/cases.ts"
-import { reportLines } from "../../commands/test/messages/report-lines.ts"
-import type { Tested } from "../../commands/test/messages/sentences.ts"
-import type { Progress } from "../../commands/test/options.ts"
+import { formatCases } from "../../commands/test/files/cases.ts"
+import { formatReport } from "../../commands/test/messages/report-lines.ts"
+import type { TestReportView } from "../../commands/test/messages/sentences.ts"
+import type { TestProgress } from "../../commands/test/options.ts"
 import { testServer } from "../../commands/test/test-server.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount } from "../../support/text.ts"
@@ -11,35 +11,35 @@ import { type Io, paintFor } from "../io.ts"
 import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { writePages } from "../print/page-file.ts"
 import { progressLine } from "../print/progress.ts"
-import type { Values } from "./arguments.ts"
-import { junitText } from "./junit.ts"
-import { nextSteps } from "./next-steps.ts"
-import { optionsOf } from "./options.ts"
-import { testPage } from "./page.ts"
+import type { TestArguments } from "./arguments.ts"
+import { formatJunit } from "./junit.ts"
+import { formatNextSteps } from "./next-steps.ts"
+import { readOptions } from "./options.ts"
+import { createTestPage } from "./page.ts"
 
 /** Tests the server, and gives the exit code. */
-export async function runTest(url: string, values: Values, io: Io): Promise<number> {
-  const options = optionsOf(values, parseUrl(url).system)
+export async function runTest(url: string, values: TestArguments, io: Io): Promise<number> {
+  const options = readOptions(values, parseUrl(url).system)
   checkOutputFiles(values)
-  const progress = progressLine(io, io.now(), progressText)
+  const progress = progressLine(io, io.now(), formatProgress)
   const report = await testServer(url, { ...options, shouldStop: io.isInterrupted, onProgress: progress.show })
   progress.end()
-  return deliver({ ...options, report }, values, io)
+  return writeReport({ ...options, report }, values, io)
 }
 
 /** Prints the report, writes the files that the user asked for, and gives the exit code. */
-export function deliver(tested: Tested, values: Values, io: Io): number {
+export function writeReport(tested: TestReportView, values: TestArguments, io: Io): number {
   const { report } = tested
   const { save, junit, html } = values
-  const isSaved = save === undefined || writeOutput(save, casesText(report), io)
-  const hasJunit = junit === undefined || writeOutput(junit, junitText(tested), io)
-  const look = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
+  const isSaved = save === undefined || writeOutput(save, formatCases(report), io)
+  const hasJunit = junit === undefined || writeOutput(junit, formatJunit(tested), io)
+  const style = { width: io.width, isVerbose: values.verbose === true, paint: paintFor(io) }
   const lines =
     values.json === true
       ? JSON.stringify(report, null, 2).split("\n").map(escapeControlCharacters)
-      : [...reportLines(tested, look), ...nextSteps(report, values, isSaved ? save : undefined, io)]
+      : [...formatReport(tested, style), ...formatNextSteps(report, values, isSaved ? save : undefined, io)]
   io.out(lines.join("\n"))
-  if (html !== undefined) writePages(html, [testPage(tested)], io)
+  if (html !== undefined) writePages(html, [createTestPage(tested)], io)
   if (report.stoppedBy === "interrupt") return exitInterrupted
   const code = exitCodes[report.verdict]
   if (code !== 0) return code
@@ -48,7 +48,7 @@ export function deliver(tested: Tested, values: Values, io: Io): number {
 
 const phases = { runs: "", together: "; now testing concurrent clients", cleanup: "; cleaning up" } as const
 
-function progressText({ phase, runs, requests, divergences, seconds }: Progress): string {
+function formatProgress({ phase, runs, requests, divergences, seconds }: TestProgress): string {
   const counts = [formatCount(runs, "run"), formatCount(requests, "request"), formatCount(divergences, "divergence")]
   return `… ${Math.round(seconds)} s: ${counts.join(", ")}${phases[phase]}`
 }

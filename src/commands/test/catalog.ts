@@ -1,13 +1,13 @@
-import type { Feature, StrictModel } from "../../oracle/strict/core/feature.ts"
+import type { StrictFeature, StrictModel } from "../../oracle/strict/core/feature.ts"
 import { protocolRules, surplusRules } from "../../oracle/strict/core/protocol.ts"
-import type { Rule } from "../../oracle/strict/core/rule.ts"
+import type { StrictRule } from "../../oracle/strict/core/rule.ts"
 import { kafkaModel } from "../../oracle/strict/kafka/index.ts"
 import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { ServerUrl } from "../../wire/url.ts"
 import { kafkaLiveProperties } from "./concurrent/kafka/properties.ts"
-import { concurrency, type LiveProperties, rulesIn } from "./concurrent/properties.ts"
+import { concurrency, type LiveProperties, listLiveRules } from "./concurrent/properties.ts"
 import { zooKeeperLiveProperties } from "./concurrent/zookeeper/properties.ts"
 
 export type LiveSystem = ServerUrl["system"]
@@ -21,27 +21,27 @@ export const properties: Readonly<Record<LiveSystem, LiveProperties>> = {
 
 export const liveSystems = Object.keys(models) as readonly LiveSystem[]
 
-type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+type Row = Pick<StrictFeature<unknown, unknown>, "name" | "rules" | "lacks">
 
 /** The rows of the first phase. */
-export function strictRowsOf(system: LiveSystem): readonly Row[] {
+export function listStrictRows(system: LiveSystem): readonly Row[] {
   const rules = { ...protocolRules, ...(system === "kafka" && surplusRules) }
   return [{ name: "protocol", rules }, ...models[system].features]
 }
 
 /** The rows of a report. They hold all rules that a test of this system can check. */
-function rowsOf(system: LiveSystem): readonly Row[] {
-  return [...strictRowsOf(system), { name: concurrency, rules: rulesIn(properties[system]) }]
+function listRows(system: LiveSystem): readonly Row[] {
+  return [...listStrictRows(system), { name: concurrency, rules: listLiveRules(properties[system]) }]
 }
 
-export interface ListedRule extends Rule {
+export interface ListedRule extends StrictRule {
   readonly system: LiveSystem
   readonly feature: string
 }
 
 /** The rules of some systems: all, or those of some features. */
-export function rulesOf(systems: readonly LiveSystem[], features?: readonly string[]): readonly ListedRule[] {
-  const rows = systems.flatMap((system) => rowsOf(system).map((row) => ({ system, ...row })))
+export function selectRules(systems: readonly LiveSystem[], features?: readonly string[]): readonly ListedRule[] {
+  const rows = systems.flatMap((system) => listRows(system).map((row) => ({ system, ...row })))
   const names = new Set(rows.map(({ name }) => name))
   const unknown = features?.find((name) => !names.has(name))
   if (unknown !== undefined)
@@ -55,4 +55,4 @@ export function rulesOf(systems: readonly LiveSystem[], features?: readonly stri
 }
 
 /** The name of the rule in the id of a divergence. */
-export const ruleIn = (id: string): string => id.replace(/\/[\w-]+$/, "")
+export const parseRuleName = (id: string): string => id.replace(/\/[\w-]+$/, "")

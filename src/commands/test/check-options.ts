@@ -5,7 +5,7 @@ import { formatPath } from "../../support/problem.ts"
 import { validateData } from "../../support/validate.ts"
 import { parseUrl } from "../../wire/url.ts"
 import { caseSchema, idSchema } from "./files/schemas.ts"
-import { most, type TestOptions } from "./options.ts"
+import { maxima, type TestOptions } from "./options.ts"
 
 const isPathOrSettings = (value: unknown): boolean =>
   z.union([z.string(), z.record(z.string(), z.string())]).safeParse(value).success
@@ -21,8 +21,8 @@ export function checkOptions(url: string, options: TestOptions): void {
     runs: z.int().min(1),
     budget: z.number().positive(),
     features: z.array(z.string()).min(1),
-    timeout: z.number().positive().max(most.timeout),
-    parallel: z.int().min(1).max(most.parallel),
+    timeout: z.number().positive().max(maxima.timeout),
+    parallel: z.int().min(1).max(maxima.parallel),
     // This message is whole, so it does not repeat the value, which may be a password.
     clientProperties: z.unknown().refine(isPathOrSettings, "expected a path, or an object whose values are strings"),
     allowAdvertised: z.boolean(),

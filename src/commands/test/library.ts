@@ -1,5 +1,5 @@
-import { plainLook } from "./messages/look.ts"
-import { reportLines } from "./messages/report-lines.ts"
+import { plainStyle } from "./messages/look.ts"
+import { formatReport } from "./messages/report-lines.ts"
 import type { TestOptions } from "./options.ts"
 import type { TestReport } from "./report.ts"
 
@@ -27,5 +27,5 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
 export async function assertServer(url: string, options: TestOptions = {}): Promise<TestReport> {
   const report = await testServer(url, options)
   if (report.verdict === "passed") return report
-  throw new Error(reportLines({ ...options, report }, plainLook).join("\n"))
+  throw new Error(formatReport({ ...options, report }, plainStyle).join("\n"))
 }

@@ -1,16 +1,16 @@
-import type { Call } from "../../oracle/strict/core/feature.ts"
+import type { CommandCall } from "../../oracle/strict/core/feature.ts"
 import { usualTimeout } from "../../wire/url.ts"
 
 /** A divergence that was saved, to be run again. */
 export interface SavedCase {
   readonly id: string
-  readonly calls: readonly Call[]
+  readonly calls: readonly CommandCall[]
   /** API versions that its requests avoid, such as "JoinGroup v6". */
   readonly without?: readonly string[] | undefined
 }
 
 /** The progress of a running test. `together` is the second phase, with concurrent clients. */
-export interface Progress {
+export interface TestProgress {
   readonly phase: "runs" | "together" | "cleanup"
   readonly runs: number
   readonly requests: number
@@ -21,7 +21,7 @@ export interface Progress {
 }
 
 /** The leader of the first partition of the second phase, or of a ZooKeeper ensemble. Only a broker has an `id`. */
-export interface Leader {
+export interface LeaderAddress {
   readonly id?: number
   readonly host: string
   readonly port: number
@@ -31,11 +31,11 @@ export interface FaultRound {
   /** Starts at 1. */
   readonly round: number
   /** Absent if no server reports a leader. */
-  readonly leader?: Leader
+  readonly leader?: LeaderAddress
 }
 
 /** Restarts or pauses a server, and undoes that before it returns. The signal fires if it takes over 12 times the `timeout`. */
-export type Fault = (at: FaultRound, signal: AbortSignal) => Promise<void>
+export type ServerFaultInjector = (at: FaultRound, signal: AbortSignal) => Promise<void>
 
 export interface TestOptions {
   /** The same seed generates the same runs. 1 by default. */
@@ -61,20 +61,20 @@ export interface TestOptions {
   /** Run these cases in place of random ones. */
   readonly replay?: readonly SavedCase[] | undefined
   /** Injects a fault. It is called `faults` times in sequence, while the concurrent clients run. */
-  readonly fault?: Fault | undefined
+  readonly fault?: ServerFaultInjector | undefined
   /** How often `fault` runs. 3 by default. */
   readonly faults?: number | undefined
   /** Saves the history of the concurrent clients to this file, for `quorate judge`. */
   readonly record?: string | undefined
   /** Ends the test early. It still removes what it has created. */
   readonly shouldStop?: (() => boolean) | undefined
-  readonly onProgress?: ((progress: Progress) => void) | undefined
+  readonly onProgress?: ((progress: TestProgress) => void) | undefined
 }
 
 export const defaults = { seed: 1, runs: 400, budget: 30, timeout: usualTimeout, parallel: 8, faults: 3 } as const
 
 /** The largest values that make sense. */
-export const most = { timeout: 3600, parallel: 64 } as const
+export const maxima = { timeout: 3600, parallel: 64 } as const
 
 /** Every topic, group, transactional id and node of a test begins with this. */
 export const ownPrefix = "quorate-test-"

@@ -1,8 +1,8 @@
-import type { Call } from "../../oracle/strict/core/feature.ts"
-import type { Rule } from "../../oracle/strict/core/rule.ts"
+import type { CommandCall } from "../../oracle/strict/core/feature.ts"
+import type { StrictRule } from "../../oracle/strict/core/rule.ts"
 
 /** A rule, and how many responses were compared with it and violated it. Shrinking does not count. */
-export interface RuleResult extends Rule {
+export interface RuleResult extends StrictRule {
   readonly checks: number
   readonly failures: number
 }
@@ -17,7 +17,7 @@ export interface FeatureResult {
 }
 
 /** A request and its response, in words. */
-export interface Line {
+export interface DivergenceLine {
   readonly request: string
   readonly answer: string
   /** The API and its version, such as "Produce v9". */
@@ -28,14 +28,14 @@ export interface Line {
 export interface Divergence {
   /** The name of the rule. For a request that got no response, a slash and the name of the request follow. */
   readonly id: string
-  readonly rule: Rule
+  readonly rule: StrictRule
   readonly feature: string
   /** The requests in order. The last one got the wrong response. */
-  readonly lines: readonly Line[]
+  readonly lines: readonly DivergenceLine[]
   /** The responses that satisfy the rule. */
   readonly expected: string
   /** The commands that reproduce it. A divergence of concurrent clients has none. */
-  readonly calls?: readonly Call[]
+  readonly calls?: readonly CommandCall[]
   /** API versions that these commands avoid, because the server never responds to them. */
   readonly without?: readonly string[] | undefined
   /** How often these commands were run again, and how often they reproduced it. */

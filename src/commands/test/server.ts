@@ -1,10 +1,10 @@
-import type { Fields } from "../../oracle/strict/core/pattern.ts"
+import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
 import type { Access } from "../../wire/access.ts"
-import type { Assignment, Workload } from "./concurrent/workload.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "./concurrent/workload.ts"
 import type { VersionUse } from "./report.ts"
 
 /** The server hung, closed the connection, or sent something that is no response. The message says which. */
-export class NoAnswer extends Error {
+export class MissingResponseError extends Error {
   /** The API and the version of the request, where these can differ. */
   readonly via: string | undefined
 
@@ -15,10 +15,10 @@ export class NoAnswer extends Error {
 }
 
 /** The server has no version of an API that can carry this request. The rest of the command is left out. */
-export class NotOffered extends Error {}
+export class NotOfferedError extends Error {}
 
 /** A setting, a limit or a missing permission stands in the way of a request, so its response says nothing about the server. */
-export class Hindered extends Error {
+export class BlockedError extends Error {
   /** The request has changed nothing, so the run can go on with its next command. */
   readonly isHarmless: boolean
   /** The server does not show the setting. The response may be wrong after all. */
@@ -32,9 +32,9 @@ export class Hindered extends Error {
 }
 
 /** A response that violates a rule. */
-export interface Breach {
+export interface RuleViolation {
   readonly rule: string
-  readonly answer: Fields
+  readonly answer: ExchangeFields
   /** It might have become right with more time. */
   readonly mayLag: boolean
 }
@@ -43,11 +43,11 @@ export interface Breach {
 export const retryBackoff = { first: 5, max: 200 }
 
 /** The test ends before a request has its response, so there is nothing to check. */
-export class Stopped extends Error {}
+export class TestStoppedError extends Error {}
 
 /** A response, and how it came. */
-export interface Reply {
-  readonly answer: Fields
+export interface TestResponse {
+  readonly answer: ExchangeFields
   /** The API and its version, where they can differ. */
   readonly via?: string | undefined
   /** For each message that was read, its name and the number of bytes after its last field. */
@@ -55,30 +55,30 @@ export interface Reply {
 }
 
 /** The connections of one run. All that it creates has a name that no other run uses. */
-export interface Client {
+export interface TestRunClient {
   /** Sends a request of the model. */
-  send(f: string, request: Fields, age: number): Promise<Reply>
+  send(f: string, request: ExchangeFields, age: number): Promise<TestResponse>
   /** The setting, if any, under which a correct server gives this response. */
-  excuse?(breach: Breach): Hindered | undefined
+  findExemption?(violation: RuleViolation): BlockedError | undefined
   /** Removes what the run has created, as far as it can. Never throws. */
   close(): Promise<void>
 }
 
 /** A live server, or a cluster of them, that has been found safe to test. */
-export interface Server<Offer = unknown> {
+export interface TestedServer<Offer = unknown> {
   /** Describes the server, such as "3 brokers". */
   readonly about: string
   readonly offer: Offer
   /** The setting or the ACL that keeps the test from a whole feature. */
-  bars?(feature: string): string | undefined
+  blockers?(feature: string): string | undefined
   /** The same for a feature that the clients of the second phase would use. */
-  barsTogether?(feature: string): string | undefined
+  concurrentBlockers?(feature: string): string | undefined
   /** How the test has adapted to the server. */
   notes?(): readonly string[]
-  /** Once `isOver`, a client that waits for the server may throw `Stopped`. It avoids the API versions in `without`. */
-  newClient(isOver: () => boolean, without: readonly string[]): Client
+  /** Once `isOver`, a client that waits for the server may throw `TestStoppedError`. It avoids the API versions in `without`. */
+  newClient(isOver: () => boolean, without: readonly string[]): TestRunClient
   /** The clients of the second phase. */
-  together(assignment: Assignment): Workload
+  createWorkload(assignment: WorkloadContext): ConcurrentWorkload
   isAlive(): Promise<boolean>
   /** The API versions that the server offers, and those that were used so far. */
   versions(): readonly VersionUse[]
@@ -87,7 +87,7 @@ export interface Server<Offer = unknown> {
 }
 
 /** What a client needs to connect. */
-export interface Reach {
+export interface TestConnectOptions {
   /** `ownPrefix`, and random letters that no other test has. */
   readonly prefix: string
   /** In milliseconds. */

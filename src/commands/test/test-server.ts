@@ -5,18 +5,18 @@ import { formatSuggestion } from "../../support/nearest.ts"
 import { readAccess } from "../../wire/client-properties/read-access.ts"
 import type { Address } from "../../wire/dial.ts"
 import { parseUrl } from "../../wire/url.ts"
-import { type LiveSystem, models, properties, strictRowsOf } from "./catalog.ts"
-import { type Findings, Together } from "./concurrent/index.ts"
+import { type LiveSystem, listStrictRows, models, properties } from "./catalog.ts"
+import { ConcurrentTest, type PhaseResults } from "./concurrent/index.ts"
 import { concurrency } from "./concurrent/properties.ts"
 import { connectToKafka } from "./kafka/cluster.ts"
-import { defaults, ownPrefix, type Progress, type TestOptions } from "./options.ts"
+import { defaults, ownPrefix, type TestOptions, type TestProgress } from "./options.ts"
 import type { TestReport } from "./report.ts"
-import { Campaign } from "./run/campaign.ts"
-import { notesOn, resultsOf, verdictOf } from "./run/results.ts"
-import type { Reach, Server } from "./server.ts"
+import { TestCampaign } from "./run/campaign.ts"
+import { createResults, decideVerdict, listNotes } from "./run/results.ts"
+import type { TestConnectOptions, TestedServer } from "./server.ts"
 import { connectToZooKeeper } from "./zookeeper/ensemble.ts"
 
-type Connect = (addresses: readonly Address[], reach: Reach, chroot: string) => Promise<Server>
+type Connect = (addresses: readonly Address[], reach: TestConnectOptions, chroot: string) => Promise<TestedServer>
 
 const connectTo: Readonly<Record<LiveSystem, Connect>> = { kafka: connectToKafka, zookeeper: connectToZooKeeper }
 
@@ -26,10 +26,10 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   const { system, addresses, chroot = "" } = parseUrl(url)
   const model = models[system]
   const { seed = defaults.seed, known = [], replay, shouldStop = () => false } = options
-  const wanted = chosenFeatures(model, options.features)
+  const wanted = selectFeatures(model, options.features)
   const timeout = (options.timeout ?? defaults.timeout) * 1000
   const { access, notes } = readAccess(system, options.clientProperties)
-  const together = new Together(system, properties[system], options)
+  const concurrent = new ConcurrentTest(system, properties[system], options)
   const server = await connectTo[system](
     addresses,
     {
@@ -43,24 +43,24 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
     chroot,
   )
 
-  const search = new Campaign(
+  const search = new TestCampaign(
     { model, server },
     {
       features: model.features.filter(
-        ({ name, lacks }) => wanted.includes(name) && !lacks?.(server.offer) && !server.bars?.(name),
+        ({ name, lacks }) => wanted.includes(name) && !lacks?.(server.offer) && !server.blockers?.(name),
       ),
       seed,
       runs: options.runs ?? (options.budget === undefined ? defaults.runs : Number.POSITIVE_INFINITY),
       budget: (options.budget ?? ((options.runs ?? replay) ? Number.POSITIVE_INFINITY : defaults.budget)) * 1000,
-      patience: timeout / 2,
+      lagTimeout: timeout / 2,
       parallel: options.parallel ?? defaults.parallel,
       shouldStop,
     },
   )
   const { tally, findings } = search
   const seconds = (): number => (performance.now() - start) / 1000
-  let phase: Progress["phase"] = "runs"
-  const progress = (): Progress => ({
+  let phase: TestProgress["phase"] = "runs"
+  const progress = (): TestProgress => ({
     phase,
     runs: tally.runs,
     requests: tally.requests,
@@ -70,40 +70,44 @@ export async function testServer(url: string, options: TestOptions = {}): Promis
   })
   const ticker = setInterval(() => options.onProgress?.(progress()), 200)
   let leftovers: readonly string[]
-  let results: Findings
+  let results: PhaseResults
   try {
     await (replay === undefined ? search.explore() : search.replay(replay))
     phase = "together"
     const stop = search.stoppedBy && { stoppedBy: search.stoppedBy }
-    results = await together.run(server, { ...stop, ...resultsOf(strictRowsOf(system), server, search, known) })
+    results = await concurrent.run(server, { ...stop, ...createResults(listStrictRows(system), server, search, known) })
   } finally {
     phase = "cleanup"
     leftovers = await server.close()
     clearInterval(ticker)
   }
-  together.end(leftovers)
+  concurrent.end(leftovers)
 
   return {
     system,
     url,
     server: server.about,
-    verdict: verdictOf(results, replay === undefined ? wanted : [], together.isUndecided || search.hindered.size > 0),
+    verdict: decideVerdict(
+      results,
+      replay === undefined ? wanted : [],
+      concurrent.isUndecided || search.blocked.size > 0,
+    ),
     seed,
     runs: tally.runs,
-    requests: tally.requests + together.requests,
+    requests: tally.requests + concurrent.requests,
     seconds: seconds(),
     ...results,
     versions: server.versions(),
     notSeen: (replay?.map(({ id }) => id) ?? known).filter(
       (id) =>
-        !search.skipped.includes(id) && !search.hindered.has(id) && !results.divergences.some((one) => one.id === id),
+        !search.skipped.includes(id) && !search.blocked.has(id) && !results.divergences.some((one) => one.id === id),
     ),
     leftovers,
-    notes: [...notes, ...(server.notes?.() ?? []), ...notesOn(search, replay !== undefined), ...together.notes],
+    notes: [...notes, ...(server.notes?.() ?? []), ...listNotes(search, replay !== undefined), ...concurrent.notes],
   }
 }
 
-function chosenFeatures({ features }: StrictModel, names: readonly string[] | undefined): readonly string[] {
+function selectFeatures({ features }: StrictModel, names: readonly string[] | undefined): readonly string[] {
   const all = [...features.map(({ name }) => name), concurrency]
   for (const name of names ?? [])
     if (!all.includes(name))

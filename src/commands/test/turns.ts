@@ -1,7 +1,7 @@
-import { type Client, Stopped } from "./server.ts"
+import { type TestRunClient, TestStoppedError } from "./server.ts"
 
 /** Lets only so many runs use a server at once, because it may limit the connections of a host. */
-export class Turns {
+export class RunLimiter {
   #most: number
   #running = 0
   readonly #waiting: (() => void)[] = []
@@ -16,18 +16,18 @@ export class Turns {
   }
 
   /** A client that is made when its turn has come. */
-  queue(make: () => Client, isOver: () => boolean): Client {
-    let client: Client | undefined
+  queue(make: () => TestRunClient, isOver: () => boolean): TestRunClient {
+    let client: TestRunClient | undefined
     const turn = new Promise<void>((resolve) => this.#waiting.push(resolve))
     this.#admit()
     return {
       send: async (...request) => {
         await turn
-        if (isOver()) throw new Stopped()
+        if (isOver()) throw new TestStoppedError()
         client ??= make()
         return client.send(...request)
       },
-      excuse: (breach) => client?.excuse?.(breach),
+      findExemption: (violation) => client?.findExemption?.(violation),
       close: async () => {
         await turn
         await client?.close()

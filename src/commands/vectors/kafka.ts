@@ -1,12 +1,12 @@
-import type { Steps } from "../../oracle/strict/core/exchange.ts"
-import { type Imagined, imagine, resultOf } from "../../oracle/strict/core/imagine.ts"
+import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
+import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/imagine.ts"
 import { kafkaModel } from "../../oracle/strict/kafka/index.ts"
 import { readEnd } from "../../oracle/strict/kafka/logs/ends.ts"
 import { read } from "../../oracle/strict/kafka/logs/reading.ts"
 import { write } from "../../oracle/strict/kafka/logs/writing.ts"
-import type { Produce } from "../../oracle/strict/kafka/operations/logs.ts"
+import type { StrictProduceRequest } from "../../oracle/strict/kafka/operations/logs.ts"
 import { resend } from "../../oracle/strict/kafka/producers/resending.ts"
-import { type Writer, writeNext } from "../../oracle/strict/kafka/producers/sequences.ts"
+import { type IdempotentWriter, writeNext } from "../../oracle/strict/kafka/producers/sequences.ts"
 import { newRecords, partitionAt } from "../../oracle/strict/kafka/state.ts"
 import { invariant } from "../../support/errors.ts"
 import type { RequestVector, TestVector, VectorOptions } from "./vector.ts"
@@ -18,15 +18,15 @@ import { newRandom } from "./vector.ts"
  */
 export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<TestVector> {
   const random = newRandom(seed)
-  const state = resultOf(kafkaModel.begin({ brokers: 3, versions: {}, levels: {} }))
+  const state = simulateToEnd(kafkaModel.begin({ brokers: 3, versions: {}, levels: {} }))
   const producer = { name: "p", producerId: "0", epoch: 0, firstEpoch: 0, written: new Map() }
-  let last: Writer | undefined
+  let last: IdempotentWriter | undefined
   for (let step = 1; step <= steps; step += 1) {
     const partition = partitionAt(state, random.below(2))
     invariant(partition !== undefined, "vectors delete no topic")
     const process = 1 + random.below(2)
-    const vectorsOf = (request: Steps<unknown>): readonly TestVector[] =>
-      [...imagine(request)].map((one) => toVector(process, one))
+    const vectorsOf = (request: ExchangeSteps<unknown>): readonly TestVector[] =>
+      [...simulate(request)].map((one) => toVector(process, one))
     // A record is named after its step.
     state.records = step - 1
     const drawn = random.below(20)
@@ -42,7 +42,7 @@ export function* generateKafkaVectors({ seed, steps }: VectorOptions): Iterable<
 }
 
 /** Vectors have only the fields that the usual clients show. The idempotent producer is process 0. */
-function toVector(process: number, { exchange: { f, request }, answer }: Imagined): RequestVector {
+function toVector(process: number, { exchange: { f, request }, answer }: SimulatedExchange): RequestVector {
   const partition = `vectors-${request.partition}`
   if (f === "fetch")
     return {
@@ -55,7 +55,7 @@ function toVector(process: number, { exchange: { f, request }, answer }: Imagine
     }
   const allowed = [{ type: "ok", offset: answer.offset }] as const
   if (f === "offsets") return { process, partition, f, at: request.at, allowed }
-  const { records, acks, producer } = request as unknown as Produce
+  const { records, acks, producer } = request as unknown as StrictProduceRequest
   const value = records[0]?.value
   return producer === undefined
     ? { process, partition, f, value, acks, allowed }

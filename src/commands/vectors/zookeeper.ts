@@ -1,12 +1,12 @@
 import { toCanonicalJson } from "../../engine/data.ts"
-import type { Steps } from "../../oracle/strict/core/exchange.ts"
-import { type Imagined, imagine, resultOf } from "../../oracle/strict/core/imagine.ts"
-import type { Fields } from "../../oracle/strict/core/pattern.ts"
+import type { ExchangeSteps } from "../../oracle/strict/core/exchange.ts"
+import { type SimulatedExchange, simulate, simulateToEnd } from "../../oracle/strict/core/imagine.ts"
+import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
 import { zooKeeperModel } from "../../oracle/strict/zookeeper/index.ts"
-import type { Operation } from "../../oracle/strict/zookeeper/operations.ts"
+import type { StrictTreeOperation } from "../../oracle/strict/zookeeper/operations.ts"
 import { read, sync } from "../../oracle/strict/zookeeper/reads.ts"
-import { sessionOf } from "../../oracle/strict/zookeeper/sessions.ts"
-import type { State } from "../../oracle/strict/zookeeper/state.ts"
+import { ensureSession } from "../../oracle/strict/zookeeper/sessions.ts"
+import type { StrictZooKeeperState } from "../../oracle/strict/zookeeper/state.ts"
 import { write } from "../../oracle/strict/zookeeper/writes.ts"
 import type { TestVector, VectorOptions, VectorResponse } from "./vector.ts"
 import { newRandom } from "./vector.ts"
@@ -22,23 +22,23 @@ const offer = { servers: 3, create2: true, getChildren2: false, setWatches: fals
  */
 export function* generateZooKeeperVectors({ seed, steps }: VectorOptions): Iterable<TestVector> {
   const random = newRandom(seed)
-  const state = resultOf(zooKeeperModel.begin(offer))
-  for (const client of clients) resultOf(sessionOf(state, client))
+  const state = simulateToEnd(zooKeeperModel.begin(offer))
+  for (const client of clients) simulateToEnd(ensureSession(state, client))
   for (let step = 1; step <= steps; step += 1) {
     if (random.below(20) === 0) {
       yield { fault: "restart", of: random.below(2) === 0 ? "leader" : "follower" }
       continue
     }
     const process = random.below(clients.length)
-    const request = drawRequest(random, paths, false, `v${step}`) as unknown as Operation
+    const request = drawRequest(random, paths, false, `v${step}`) as unknown as StrictTreeOperation
     // The model goes on with the first answer, which is the oldest, so it allows later answers whichever one a server gave.
-    for (const imagined of imagine(perform(state, process, request)))
+    for (const imagined of simulate(perform(state, process, request)))
       yield { process, ...request, allowed: listAllowedResponses(imagined) }
   }
 }
 
-function* perform(state: State, client: number, operation: Operation): Steps {
-  const session = yield* sessionOf(state, client)
+function* perform(state: StrictZooKeeperState, client: number, operation: StrictTreeOperation): ExchangeSteps {
+  const session = yield* ensureSession(state, client)
   switch (operation.f) {
     case "sync":
       return yield* sync(state, session)
@@ -52,9 +52,9 @@ function* perform(state: State, client: number, operation: Operation): Steps {
 }
 
 /** Vectors have only the fields that the usual clients show. */
-function listAllowedResponses({ exchange, allowed }: Imagined): readonly VectorResponse[] {
+function listAllowedResponses({ exchange, allowed }: SimulatedExchange): readonly VectorResponse[] {
   const shown = exchange.f === "children" ? ["children"] : ["value", "exists", "version"]
-  const toResponse = (fields: Fields): VectorResponse =>
+  const toResponse = (fields: ExchangeFields): VectorResponse =>
     fields.error === undefined
       ? { type: "ok", ...Object.fromEntries(Object.entries(fields).filter(([name]) => shown.includes(name))) }
       : { type: "fail", error: fields.error }

@@ -1,18 +1,18 @@
 import type { LeftOut } from "./read/history.ts"
-import type { HistoryEvent, Line, Operation } from "./read/line.ts"
+import type { HistoryEvent, HistoryLine, HistoryOperation } from "./read/line.ts"
 import type { HistoryReport, HistoryViolation } from "./report.ts"
 
 /** Checks one history. It gets each line once, in the order of the file. */
-export interface Checker<E extends HistoryEvent> {
+export interface HistoryChecker<E extends HistoryEvent> {
   /** Returns whether it wants more lines. */
-  add(line: Line<E>): boolean
+  add(line: HistoryLine<E>): boolean
   /** `isWhole` is false if lines are missing at the end. Then nothing may be blamed for being absent. */
-  end(isWhole: boolean): Checked
+  end(isWhole: boolean): HistoryCheckResult
 }
 
-export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
+export interface HistoryCheckResult extends Pick<HistoryReport, "parts" | "undecided"> {
   /** The first impossible response, and after it the first one of each other kind, if the checker knows any. */
-  readonly findings: readonly Finding[]
+  readonly findings: readonly ImpossibleResponse[]
   /** Whether no successful operation shows that a server did any work. */
   readonly isUnreached?: boolean
   /** Whether `shouldStop` has ended the work that remained after the last line. */
@@ -23,19 +23,19 @@ export interface Checked extends Pick<HistoryReport, "parts" | "undecided"> {
 }
 
 /** A response that is certainly impossible. */
-export interface Finding {
+export interface ImpossibleResponse {
   readonly line: number
   /** Finds the few operations that contradict each other. This may take time; once `shouldStop`, it returns what it has. */
   explain(): HistoryViolation
 }
 
 /** What a checker can ask for. */
-export interface Surroundings<E extends HistoryEvent> {
+export interface CheckerContext<E extends HistoryEvent> {
   /** Every loop that can take long asks this. It reads the clock, so ask once in a thousand quick steps. */
   shouldStop(): boolean
   /** Reads only these operations once more. Each is given by the numbers of its request and its response. */
-  operationsAt(places: readonly Place[]): readonly Operation<E>[]
+  operationsAt(places: readonly OperationLines[]): readonly HistoryOperation<E>[]
 }
 
 /** Where an operation is. An event, and a request without a response, have no second number. */
-export type Place = readonly [request: number, answer?: number | undefined]
+export type OperationLines = readonly [request: number, answer?: number | undefined]

@@ -1,12 +1,12 @@
 import { QuorateError } from "../../support/errors.ts"
-import type { Checker } from "./checker.ts"
+import type { HistoryChecker } from "./checker.ts"
 import type { EventReader } from "./read/event-reader.ts"
 import type { History } from "./read/history.ts"
-import { ReadingStopped } from "./read/limits.ts"
+import { ReadingStoppedError } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 
 /** What a checker was given. */
-export interface Fed {
+export interface HistoryReadProgress {
   /** The numbers of the lines. */
   readonly requests: number[]
   readonly answers: number[]
@@ -18,29 +18,29 @@ export interface Fed {
 }
 
 /** `shouldStop` reads the clock, which takes too long to do for each line. */
-const askEvery = 8
+const stopCheckInterval = 8
 
 /** Gives the lines after the header to a checker. */
 export function feed<E extends HistoryEvent>(
-  checker: Checker<E>,
+  checker: HistoryChecker<E>,
   history: History,
   reader: EventReader<E>,
   shouldStop: () => boolean,
-): Readonly<Fed> {
-  const fed: Fed = { requests: [], answers: [], last: 0, hasSucceeded: false, end: "whole" }
+): Readonly<HistoryReadProgress> {
+  const progress: HistoryReadProgress = { requests: [], answers: [], last: 0, hasSucceeded: false, end: "whole" }
 
-  function readAll(): Fed["end"] {
+  function readAll(): HistoryReadProgress["end"] {
     let count = 0
     for (const { data, number } of history.events()) {
       count += 1
       if (count === 1) continue
-      if ((count < askEvery || count % askEvery === 0) && shouldStop()) return "stopped"
+      if ((count < stopCheckInterval || count % stopCheckInterval === 0) && shouldStop()) return "stopped"
       const lines = reader.read(data, number)
-      fed.last = number
+      progress.last = number
       for (const line of lines) {
-        if (line.request === undefined) fed.requests.push(number)
-        else fed.answers.push(number)
-        fed.hasSucceeded ||= line.event.type === "ok"
+        if (line.request === undefined) progress.requests.push(number)
+        else progress.answers.push(number)
+        progress.hasSucceeded ||= line.event.type === "ok"
         if (!checker.add(line)) return "enough"
       }
     }
@@ -48,11 +48,11 @@ export function feed<E extends HistoryEvent>(
   }
 
   try {
-    fed.end = readAll()
+    progress.end = readAll()
   } catch (error) {
-    if (error instanceof ReadingStopped) fed.end = "stopped"
-    else if (error instanceof QuorateError && error.code === "BAD_HISTORY") fed.end = error
+    if (error instanceof ReadingStoppedError) progress.end = "stopped"
+    else if (error instanceof QuorateError && error.code === "BAD_HISTORY") progress.end = error
     else throw error
   }
-  return fed
+  return progress
 }

@@ -2,38 +2,38 @@ import { invariant } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
 import { type SchemaShape, shapeOf } from "../../support/shape.ts"
-import type { JudgedSystem } from "./judged-system.ts"
+import type { HistorySystem } from "./judged-system.ts"
 import { kafkaHistories } from "./kafka/index.ts"
-import { badHistory, type History, headerOf } from "./read/history.ts"
+import { badHistory, type History, readHeader } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { lineSchema } from "./read/line-schema.ts"
 import { registerHistories } from "./register/index.ts"
 import type { HistoryReport, HistoryViolation, ToldOperation } from "./report.ts"
-import { type JudgeHistoryOptions, reportOn } from "./report-on.ts"
-import { type Timeline, timelineIn } from "./timeline.ts"
+import { createHistoryReport, type JudgeHistoryOptions } from "./report-on.ts"
+import { buildTimeline, type HistoryTimeline } from "./timeline.ts"
 import { zooKeeperHistories } from "./zookeeper/index.ts"
 
 /** Each system has events and settings of its own, which only its own functions see. */
-const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unknown as readonly JudgedSystem<
+const systems = [kafkaHistories, zooKeeperHistories, registerHistories] as unknown as readonly HistorySystem<
   HistoryEvent,
   unknown
 >[]
 
 /** What a timeline needs to know of a verdict. */
-type Judged = Pick<HistoryReport, "system" | "stoppedAt"> & {
+type TimelineVerdict = Pick<HistoryReport, "system" | "stoppedAt"> & {
   readonly violation?: Pick<HistoryViolation, "line"> & {
     readonly matters: readonly Pick<ToldOperation, "lines">[]
   }
 }
 
 /** The operations of a history that was checked, as bars in time. */
-export function timelineOf(history: History, { system, violation, stoppedAt }: Judged): Timeline {
+export function createTimeline(history: History, { system, violation, stoppedAt }: TimelineVerdict): HistoryTimeline {
   if (stoppedAt === 0) return { bars: [], remarks: [], hidden: 0 }
   const known = systems.find(({ name }) => name === system)
   invariant(known !== undefined, "a history that was checked has a known system")
   const lines = [violation?.line ?? stoppedAt ?? [], ...(violation?.matters ?? []).map((one) => one.lines)].flat()
-  return timelineIn(known, history, lines)
+  return buildTimeline(known, history, lines)
 }
 
 /** Any line of a history that can be checked. Only the published schema needs it. */
@@ -61,9 +61,9 @@ export function judgeHistory(history: History, options: JudgeHistoryOptions = {}
 }
 
 function reportBySystem(history: History, options: JudgeHistoryOptions): HistoryReport {
-  const header = headerOf(history)
+  const header = readHeader(history)
   const system = systems.find(({ name }) => name === header.system)
-  if (system !== undefined) return reportOn(system, history, header, options)
+  if (system !== undefined) return createHistoryReport(system, history, header, options)
   const valid = formatSuggestion(
     header.system,
     systems.map(({ name }) => name),

@@ -1,23 +1,23 @@
 import type * as z from "zod"
-import type { Checker, Surroundings } from "./checker.ts"
-import type { Events } from "./read/event-reader.ts"
-import type { HistoryEvent, Operation } from "./read/line.ts"
+import type { CheckerContext, HistoryChecker } from "./checker.ts"
+import type { EventSchemas } from "./read/event-reader.ts"
+import type { HistoryEvent, HistoryOperation } from "./read/line.ts"
 import type { ToldOperation } from "./report.ts"
 
 /** How the histories of a system are written and checked. `E` is an event, and `C` the settings of the checker. */
-export interface JudgedSystem<E extends HistoryEvent, C> extends Events {
+export interface HistorySystem<E extends HistoryEvent, C> extends EventSchemas {
   readonly name: string
   /** The `config` in the header of a history, and the settings that it gives the checker. */
   readonly settings: z.ZodType<C>
-  checker(config: C, around: Surroundings<E>): Checker<E>
+  checker(config: C, around: CheckerContext<E>): HistoryChecker<E>
   /** A request and its response in words: `reads /a`, `"d1", version 1`. */
-  textOf(operation: Operation<E>): { readonly request: string; readonly answer: string }
+  textOf(operation: HistoryOperation<E>): { readonly request: string; readonly answer: string }
 }
 
 /** An operation as a report shows it. */
-export function told<E extends HistoryEvent>(
-  { textOf }: Pick<JudgedSystem<E, unknown>, "textOf">,
-  operation: Operation<E>,
+export function reportOperation<E extends HistoryEvent>(
+  { textOf }: Pick<HistorySystem<E, unknown>, "textOf">,
+  operation: HistoryOperation<E>,
 ): ToldOperation {
   const { request, answer } = operation
   const lines = [...new Set([request.number, answer?.number ?? request.number])]

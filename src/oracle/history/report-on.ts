@@ -1,15 +1,15 @@
 import { QuorateError } from "../../support/errors.ts"
-import type { Checked, Finding } from "./checker.ts"
-import { type Fed, feed } from "./feed.ts"
-import type { JudgedSystem } from "./judged-system.ts"
+import type { HistoryCheckResult, ImpossibleResponse } from "./checker.ts"
+import { feed, type HistoryReadProgress } from "./feed.ts"
+import type { HistorySystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"
-import type { Header, History, LeftOut } from "./read/history.ts"
+import type { History, HistoryHeader, LeftOut } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
 import type { HistoryEvent } from "./read/line.ts"
 import { operationsAt } from "./read/lines-in.ts"
-import { settingsOf } from "./read/settings.ts"
+import { readSettings } from "./read/settings.ts"
 import { type HistoryReport, type HistoryViolation, withOrigins } from "./report.ts"
-import { shortened } from "./shortened.ts"
+import { truncateViolation } from "./shortened.ts"
 
 export interface JudgeHistoryOptions {
   /** Settings that replace those in the `config` of the header. */
@@ -21,51 +21,51 @@ export interface JudgeHistoryOptions {
 }
 
 /** Gives the lines of a history to the checker of its system, and reports what that finds. */
-export function reportOn<E extends HistoryEvent, C>(
-  system: JudgedSystem<E, C>,
+export function createHistoryReport<E extends HistoryEvent, C>(
+  system: HistorySystem<E, C>,
   history: History,
-  header: Header,
+  header: HistoryHeader,
   { shouldStop = () => false, onVerdict, config = {} }: JudgeHistoryOptions,
 ): HistoryReport {
-  const settings = settingsOf(system, history, header, config)
-  const judge = (mends: boolean) => {
+  const settings = readSettings(system, history, header, config)
+  const judge = (fixesTypos: boolean) => {
     const checker = system.checker(settings, {
       shouldStop,
       operationsAt: (places) => operationsAt<E>(system, history, places),
     })
-    const reader = newEventReader<E>(system, history, mends)
-    const fed = feed(checker, history, reader, shouldStop)
+    const reader = newEventReader<E>(system, history, fixesTypos)
+    const progress = feed(checker, history, reader, shouldStop)
     const ofFile = history.leftOut?.() ?? []
     // What was left out may show what is missing at the end.
-    const checked = checker.end(fed.end === "whole" && ofFile.length === 0)
-    const leftOut = [ofFile, reader.leftOut(), checked.leftOut, unread(fed)].flat()
+    const checked = checker.end(progress.end === "whole" && ofFile.length === 0)
+    const leftOut = [ofFile, reader.leftOut(), checked.leftOut, unread(progress)].flat()
     return {
       reader,
-      fed,
+      progress,
       checked,
       leftOut,
-      verdict: verdictOn(checked, fed, leftOut, mends ? Number.POSITIVE_INFINITY : reader.firstMisfit()),
+      verdict: decideVerdict(checked, progress, leftOut, fixesTypos ? Number.POSITIVE_INFINITY : reader.firstMisfit()),
     }
   }
-  const { reader, fed, checked, leftOut, verdict: asWritten } = judge(false)
+  const { reader, progress, checked, leftOut, verdict: asWritten } = judge(false)
   const { undecided } = checked
-  if (fed.end instanceof QuorateError && asWritten !== "violated") throw fed.end
-  if (asWritten === "violated" && fed.end !== "whole") unlessStopped(() => history.verify?.())
+  if (progress.end instanceof QuorateError && asWritten !== "violated") throw progress.end
+  if (asWritten === "violated" && progress.end !== "whole") unlessStopped(() => history.verify?.())
 
   // A name that is nearly a known one may be the recorder's own. So a verdict must hold in both readings, if both fit the format.
   const other = asWritten !== "undecided" && reader.hasNearMisses() ? judge(true) : undefined
   const verdict =
-    other === undefined || other.fed.end instanceof QuorateError || other.verdict === asWritten
+    other === undefined || other.progress.end instanceof QuorateError || other.verdict === asWritten
       ? asWritten
       : "undecided"
   const findings = verdict === "violated" ? checked.findings : []
   onVerdict?.(verdict)
   const originOf = history.originOf ?? ((number: number) => number)
-  const [violation, ...others] = findings.map((one) => shortened(withOrigins(explanationOf(one), originOf)))
+  const [violation, ...others] = findings.map((one) => truncateViolation(withOrigins(explainFinding(one), originOf)))
   const until = findings[0]?.line ?? Number.POSITIVE_INFINITY
-  const operations = fed.answers.findLastIndex((number) => number < until) + 1
-  const explained = operations + fed.requests.findLastIndex((number) => number <= until) + 1
-  const isStopped = verdict === "undecided" && (fed.end === "stopped" || shouldStop())
+  const operations = progress.answers.findLastIndex((number) => number < until) + 1
+  const explained = operations + progress.requests.findLastIndex((number) => number <= until) + 1
+  const isStopped = verdict === "undecided" && (progress.end === "stopped" || shouldStop())
   return {
     system: system.name,
     verdict,
@@ -78,14 +78,14 @@ export function reportOn<E extends HistoryEvent, C>(
     ...(violation && { violation }),
     ...(others.length > 0 && { others }),
     undecided: undecided.map(({ part, line }) => ({ part, line: originOf(line) })),
-    ...(isStopped && { stoppedAt: fed.last && originOf(fed.last) }),
+    ...(isStopped && { stoppedAt: progress.last && originOf(progress.last) }),
     leftOut,
   }
 }
 
-function verdictOn(
-  { findings, undecided, isUnreached, isStopped }: Checked,
-  { end, hasSucceeded }: Fed,
+function decideVerdict(
+  { findings, undecided, isUnreached, isStopped }: HistoryCheckResult,
+  { end, hasSucceeded }: HistoryReadProgress,
   leftOut: readonly LeftOut[],
   firstMisfit: number,
 ): HistoryReport["verdict"] {
@@ -96,11 +96,11 @@ function verdictOn(
 }
 
 /** An explanation may read the file again, and that can be stopped too. */
-function explanationOf(finding: Finding): HistoryViolation {
+function explainFinding(finding: ImpossibleResponse): HistoryViolation {
   const { line } = finding
   const operation = { lines: [line], process: "?", request: "?", answer: "?" }
   return unlessStopped(() => finding.explain()) ?? { line, part: "?", operation, allowed: [], matters: [] }
 }
 
-const unread = ({ end }: Fed): readonly LeftOut[] =>
+const unread = ({ end }: HistoryReadProgress): readonly LeftOut[] =>
   end instanceof QuorateError ? [{ what: "the rest of the history", why: `It cannot be read: ${end.message}` }] : []

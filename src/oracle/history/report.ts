@@ -49,7 +49,7 @@ export interface HistoryReport {
 
 /** The same with the numbers of the file that the events were made of. */
 export function withOrigins(violation: HistoryViolation, originOf: (number: number) => number): HistoryViolation {
-  const told = (one: ToldOperation): ToldOperation => ({ ...one, lines: [...new Set(one.lines.map(originOf))] })
+  const mapLines = (one: ToldOperation): ToldOperation => ({ ...one, lines: [...new Set(one.lines.map(originOf))] })
   const { line, operation, matters } = violation
-  return { ...violation, line: originOf(line), operation: told(operation), matters: matters.map(told) }
+  return { ...violation, line: originOf(line), operation: mapLines(operation), matters: matters.map(mapLines) }
 }

@@ -6,27 +6,27 @@ const endLength = 250
 const allowedMax = 20
 
 /** A text that people can read. A response may have a million records. */
-export function short(text: string): string {
+export function truncate(text: string): string {
   if (text.length <= 3 * endLength) return text
   const between = formatCount(text.length - 2 * endLength, "character")
   return `${text.slice(0, endLength)} … (${between} more) … ${text.slice(-endLength)}`
 }
 
-const shortOperation = ({ lines, process, request, answer }: ToldOperation): ToldOperation => ({
+const truncateOperation = ({ lines, process, request, answer }: ToldOperation): ToldOperation => ({
   lines,
-  process: short(process),
-  request: short(request),
-  answer: short(answer),
+  process: truncate(process),
+  request: truncate(request),
+  answer: truncate(answer),
 })
 
-export function shortened(violation: HistoryViolation): HistoryViolation {
+export function truncateViolation(violation: HistoryViolation): HistoryViolation {
   const { part, operation, allowed, matters } = violation
   const more = allowed.length > allowedMax ? [formatCount(allowed.length - allowedMax, "other response")] : []
   return {
     ...violation,
-    part: short(part),
-    operation: shortOperation(operation),
-    allowed: [...allowed.slice(0, allowedMax).map(short), ...more],
-    matters: matters.map(shortOperation),
+    part: truncate(part),
+    operation: truncateOperation(operation),
+    allowed: [...allowed.slice(0, allowedMax).map(truncate), ...more],
+    matters: matters.map(truncateOperation),
   }
 }

@@ -1,13 +1,13 @@
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { packageRoot } from "../../support/package-root.ts"
-import { judgeHistory, timelineOf } from "./judge-history.ts"
+import { createTimeline, judgeHistory } from "./judge-history.ts"
 import { historyOf } from "./read/history.ts"
 import { historyInFile } from "./read/history-file.ts"
 
 test("a history is a bar for each operation, with what was noted between them", () => {
   const history = historyInFile(join(packageRoot, "examples/lost-record.ndjson"))
-  const { bars, remarks, hidden } = timelineOf(history, judgeHistory(history))
+  const { bars, remarks, hidden } = createTimeline(history, judgeHistory(history))
   expect(bars.map(({ process, from, to, outcome }) => `${process} ${from}–${to} ${outcome}`)).toEqual([
     "ann 2–3 ok",
     "ann 4–7 ok",
@@ -39,7 +39,7 @@ test("of a long history, the operations that contradict each other stay, and the
     { process: "bob", type: "ok", f: "fetch", records: [[0, "other"]], highWatermark: 400 },
   ]
   const violation = { line: 803, matters: [{ lines: [2, 3] }, { lines: [802, 803] }] }
-  const { bars, hidden } = timelineOf(historyOf([header, ...many, ...lie, produce("later")]), {
+  const { bars, hidden } = createTimeline(historyOf([header, ...many, ...lie, produce("later")]), {
     system: "kafka",
     violation,
   })
@@ -55,7 +55,7 @@ test("a request without an answer stays open", () => {
     { process: 2, type: "invoke", f: "read", key: "x" },
     { process: 2, type: "ok", f: "read", value: 1 },
   ])
-  const { bars } = timelineOf(history, { system: "register" })
+  const { bars } = createTimeline(history, { system: "register" })
   expect(bars.map(({ outcome, to }) => [outcome, to])).toEqual([
     ["open", null],
     ["ok", 4],

@@ -1,13 +1,13 @@
 import { QuorateError } from "../../support/errors.ts"
-import type { JudgedSystem } from "./judged-system.ts"
+import type { HistorySystem } from "./judged-system.ts"
 import { newEventReader } from "./read/event-reader.ts"
 import type { History } from "./read/history.ts"
 import { unlessStopped } from "./read/limits.ts"
-import type { Line, Operation } from "./read/line.ts"
-import { short } from "./shortened.ts"
+import type { HistoryLine, HistoryOperation } from "./read/line.ts"
+import { truncate } from "./shortened.ts"
 
 /** An operation of a client, from its request to its response. */
-export interface Bar {
+export interface OperationBar {
   readonly process: string
   readonly request: string
   readonly answer: string
@@ -19,14 +19,14 @@ export interface Bar {
 }
 
 /** What happened between the operations, such as a fault. */
-export interface Remark {
+export interface TimelineRemark {
   readonly at: number
   readonly text: string
 }
 
-export interface Timeline {
-  readonly bars: readonly Bar[]
-  readonly remarks: readonly Remark[]
+export interface HistoryTimeline {
+  readonly bars: readonly OperationBar[]
+  readonly remarks: readonly TimelineRemark[]
   /** Operations that are left out of a long history. */
   readonly hidden: number
 }
@@ -38,29 +38,29 @@ const barsMax = 150
  * The operations of a history as bars in time. Of a long one it keeps those that matter, and the last ones before the place
  * where the history ends or becomes impossible.
  */
-export function timelineIn<E extends Event, C>(
-  { textOf, ...system }: JudgedSystem<E, C>,
+export function buildTimeline<E extends Event, C>(
+  { textOf, ...system }: HistorySystem<E, C>,
   history: History,
   matters: readonly number[],
-): Timeline {
+): HistoryTimeline {
   const originOf = history.originOf ?? ((number: number) => number)
   const meant = new Set(matters)
   const until = matters.reduce((last, one) => Math.max(last, one), 0) || Number.POSITIVE_INFINITY
   const kept = newKept<E>((line) => meant.has(originOf(line.number)))
-  const remarks: Remark[] = []
+  const remarks: TimelineRemark[] = []
   const reader = newEventReader<E>(system, history)
   let isHeader = true
   readAsFarAsPossible(() => {
     for (const { data, number } of history.events()) {
       if (originOf(number) > until) return
-      const remark = isHeader ? undefined : remarkIn(data)
+      const remark = isHeader ? undefined : readRemark(data)
       if (remark !== undefined) remarks.push({ at: number, text: remark })
       if (remarks.length > barsMax) remarks.shift()
       if (!isHeader) for (const line of reader.read(data, number)) kept.add(line)
       isHeader = false
     }
   })
-  const bars = kept.operations().map((operation) => barOf(operation, textOf(operation)))
+  const bars = kept.operations().map((operation) => createBar(operation, textOf(operation)))
   const first = bars[0]?.from ?? Number.POSITIVE_INFINITY
   return {
     bars: bars.map((bar) => ({ ...bar, from: originOf(bar.from), to: bar.to === null ? null : originOf(bar.to) })),
@@ -69,18 +69,18 @@ export function timelineIn<E extends Event, C>(
   }
 }
 
-type Event = Line["event"]
+type Event = HistoryLine["event"]
 
-function barOf<E extends Event>(
-  { request, answer }: Operation<E>,
+function createBar<E extends Event>(
+  { request, answer }: HistoryOperation<E>,
   text: { readonly request: string; readonly answer: string },
-): Bar {
+): OperationBar {
   const { process, type } = request.event
   const outcome = answer?.event.type ?? (type === "event" ? "event" : "open")
   return {
-    process: short(process),
-    request: short(text.request),
-    answer: short(text.answer),
+    process: truncate(process),
+    request: truncate(text.request),
+    answer: truncate(text.answer),
     outcome: outcome === "invoke" ? "open" : outcome,
     from: request.number,
     to: answer?.number ?? (type === "event" ? request.number : null),
@@ -88,12 +88,12 @@ function barOf<E extends Event>(
 }
 
 /** Keeps the operations that are meant, and the last others. */
-function newKept<E extends Event>(isMeant: (line: Line<E>) => boolean) {
-  const meant = new Map<Line<E>, Line<E> | undefined>()
-  const others = new Map<Line<E>, Line<E> | undefined>()
+function newKept<E extends Event>(isMeant: (line: HistoryLine<E>) => boolean) {
+  const meant = new Map<HistoryLine<E>, HistoryLine<E> | undefined>()
+  const others = new Map<HistoryLine<E>, HistoryLine<E> | undefined>()
   let count = 0
   return {
-    add(line: Line<E>): void {
+    add(line: HistoryLine<E>): void {
       const { request = line } = line
       const answer = request === line ? undefined : line
       if (answer === undefined) count += 1
@@ -102,9 +102,9 @@ function newKept<E extends Event>(isMeant: (line: Line<E>) => boolean) {
         meant.set(request, answer)
       } else if (answer === undefined || others.has(request)) others.set(request, answer)
       const fuller = others.size > 0 ? others : meant
-      if (meant.size + others.size > barsMax) fuller.delete(fuller.keys().next().value as Line<E>)
+      if (meant.size + others.size > barsMax) fuller.delete(fuller.keys().next().value as HistoryLine<E>)
     },
-    operations: (): readonly Operation<E>[] =>
+    operations: (): readonly HistoryOperation<E>[] =>
       [...meant, ...others]
         .map(([request, answer]) => ({ request, answer }))
         .sort((a, b) => a.request.number - b.request.number),
@@ -122,12 +122,12 @@ function readAsFarAsPossible(read: () => void): void {
 }
 
 /** The text of a note. Recorders give it different names. */
-function remarkIn(data: unknown): string | undefined {
+function readRemark(data: unknown): string | undefined {
   if (typeof data !== "object" || data === null || !("type" in data) || data.type !== "note") return undefined
   const { type: _, ...fields } = data
   const texts = Object.entries(fields).flatMap(([name, value]) => {
     if (value === null || typeof value === "object") return []
     return [name === "text" || name === "note" ? String(value) : `${name} ${value}`]
   })
-  return texts.length === 0 ? undefined : short(texts.join(", "))
+  return texts.length === 0 ? undefined : truncate(texts.join(", "))
 }

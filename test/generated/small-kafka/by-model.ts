@@ -2,7 +2,7 @@ import { type Followed, follow } from "../../../src/oracle/history/follow/index.
 import { kafkaDefinition } from "../../../src/oracle/history/kafka/definition.ts"
 import type { KafkaEvent } from "../../../src/oracle/history/kafka/events.ts"
 import { type History, historyOf } from "../../../src/oracle/history/read/history.ts"
-import { linesIn } from "../../../src/oracle/history/read/lines-in.ts"
+import { readLines } from "../../../src/oracle/history/read/lines-in.ts"
 import type { SmallHistory } from "./history.ts"
 
 export const withHeader = ({ config, events }: SmallHistory): History =>
@@ -12,7 +12,7 @@ export const withHeader = ({ config, events }: SmallHistory): History =>
 export function followedByModel(history: SmallHistory, observer = kafkaDefinition.observer): Followed {
   const { settings, model, end } = kafkaDefinition
   const rules = settings.parse(history.config)
-  const lines = [...linesIn<KafkaEvent>(kafkaDefinition, withHeader(history))]
+  const lines = [...readLines<KafkaEvent>(kafkaDefinition, withHeader(history))]
   const offsets = lines.flatMap(({ event }) => [
     event.offset ?? 0,
     event.highWatermark ?? 0,

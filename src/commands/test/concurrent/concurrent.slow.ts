@@ -5,7 +5,7 @@ import { afterAll, describe, expect, type TestContext, test } from "vitest"
 import type { Flaw } from "../../../../test/fake-zookeeper/flaws.ts"
 import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { historyInFile, judgeHistory } from "../../../index.ts"
-import { rulesOf } from "../catalog.ts"
+import { selectRules } from "../catalog.ts"
 import type { FaultRound, TestOptions } from "../options.ts"
 import { testServer } from "../test-server.ts"
 
@@ -38,7 +38,7 @@ const wrongServers: readonly (readonly [flaw: Flaw, rule: string, features?: rea
 ]
 
 test("each property has a mutant", () => {
-  const rules = rulesOf(["zookeeper"], ["concurrency"]).map(({ name }) => name)
+  const rules = selectRules(["zookeeper"], ["concurrency"]).map(({ name }) => name)
   expect([...wrongServers.map(([, rule]) => rule), "cluster-serves-again"]).toEqual(rules)
 })
 

@@ -4,10 +4,10 @@ import type { Outcome } from "../../../wire/recorder/history.ts"
 /** Retry backoff in milliseconds. The cap lets the test notice a recovery soon. */
 const backoff = { first: 20, max: 300 }
 
-class TooLate extends Error {}
+class DeadlineExceededError extends Error {}
 
 /** Bounds one stage of the phase, whatever the server does. */
-export class Deadline {
+export class PhaseDeadline {
   readonly #isOver: () => boolean
   /** The last error of each thing that the stage waits for. */
   readonly #awaited = new Map<string, string>()
@@ -22,16 +22,16 @@ export class Deadline {
   }
 
   /** Returns when the stage ends or the time is over. In that case it returns what the stage still waited for. */
-  async run(stage: (deadline: Deadline) => Promise<void>): Promise<string | undefined> {
+  async run(stage: (deadline: PhaseDeadline) => Promise<void>): Promise<string | undefined> {
     const watch = async (): Promise<never> => {
       while (!this.isOver) await sleep(50)
-      throw new TooLate()
+      throw new DeadlineExceededError()
     }
     try {
       await Promise.race([stage(this), watch()])
       return undefined
     } catch (error) {
-      if (!(error instanceof TooLate)) throw error
+      if (!(error instanceof DeadlineExceededError)) throw error
       const [first] = this.#awaited
       if (first === undefined) return "the clients (no response)"
       const [what, last] = first
@@ -42,7 +42,7 @@ export class Deadline {
   }
 
   /** Sends a request until it succeeds. If the time runs out first, the stage ends here. */
-  async insist<Observed>(what: string, send: () => Promise<Outcome<Observed>>): Promise<Observed> {
+  async retry<Observed>(what: string, send: () => Promise<Outcome<Observed>>): Promise<Observed> {
     this.#awaited.set(what, "no response")
     for (let pause = backoff.first; !this.isOver; pause = Math.min(2 * pause, backoff.max)) {
       const outcome = await send()
@@ -53,12 +53,12 @@ export class Deadline {
       if (outcome.error !== undefined) this.#awaited.set(what, outcome.error)
       await sleep(pause)
     }
-    throw new TooLate()
+    throw new DeadlineExceededError()
   }
 }
 
 /** Says whether so many milliseconds have passed since this call. */
-export function after(milliseconds: number): () => boolean {
+export function startTimer(milliseconds: number): () => boolean {
   const end = performance.now() + milliseconds
   return () => performance.now() > end
 }

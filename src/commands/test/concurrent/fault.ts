@@ -1,9 +1,13 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { inSeconds } from "../../../wire/trouble.ts"
-import type { Fault, FaultRound } from "../options.ts"
+import type { FaultRound, ServerFaultInjector } from "../options.ts"
 
 /** Runs the user's fault once, for at most `limit` milliseconds. Returns the error that the test must end with, if it fails. */
-export async function inject(fault: Fault, at: FaultRound, limit: number): Promise<QuorateError | undefined> {
+export async function inject(
+  fault: ServerFaultInjector,
+  at: FaultRound,
+  limit: number,
+): Promise<QuorateError | undefined> {
   const controller = new AbortController()
   const advice =
     "It must undo its fault and return, so start a server in the background. A longer timeout gives it more time"

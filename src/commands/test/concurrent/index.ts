@@ -3,21 +3,21 @@ import { QuorateError } from "../../../support/errors.ts"
 import { History } from "../../../wire/recorder/history.ts"
 import { defaults, type TestOptions } from "../options.ts"
 import type { TestReport } from "../report.ts"
-import type { Server } from "../server.ts"
-import { after } from "./deadline.ts"
-import { Phase } from "./phase.ts"
+import type { TestedServer } from "../server.ts"
+import { startTimer } from "./deadline.ts"
+import { WorkloadRunner } from "./phase.ts"
 import { concurrency, type LiveProperties } from "./properties.ts"
-import { type Results, resultsOf, withoutHistory } from "./results.ts"
+import { type ConcurrentResults, createConcurrentResults, createUncheckedResults } from "./results.ts"
 
 /** Milliseconds for the workload and the history check together, so that a test without faults ends soon. */
 const phaseBudget = 11_500
 /** After faults the history is longer, so its check gets this many request timeouts of its own. */
 const checkTimeouts = 6
 
-export type Findings = Pick<TestReport, "features" | "divergences" | "stoppedBy">
+export type PhaseResults = Pick<TestReport, "features" | "divergences" | "stoppedBy">
 
 /** The second phase of a test: several clients work at once, and the checker reads their history. */
-export class Together {
+export class ConcurrentTest {
   readonly notes: string[] = []
   requests = 0
   isUndecided = false
@@ -43,7 +43,7 @@ export class Together {
   }
 
   /** Adds its row and its divergences to those of the first phase. */
-  async run(server: Server, first: Findings): Promise<Findings> {
+  async run(server: TestedServer, first: PhaseResults): Promise<PhaseResults> {
     const { row, divergences, requests, isUndecided } = await this.#results(server, first)
     if (divergences.length > 1)
       this.notes.push("The divergences of the concurrent clients may share one cause. Start with the first.")
@@ -58,7 +58,7 @@ export class Together {
     }
   }
 
-  async #results(server: Server, first: Findings): Promise<Results> {
+  async #results(server: TestedServer, first: PhaseResults): Promise<ConcurrentResults> {
     const {
       seed = defaults.seed,
       faults = defaults.faults,
@@ -66,30 +66,34 @@ export class Together {
       known = [],
       shouldStop = () => false,
     } = this.#options
-    if (!this.#isChosen) return withoutHistory(this.#properties, "not chosen")
-    if (first.stoppedBy === "server" || shouldStop()) return withoutHistory(this.#properties, "the test had stopped")
-    const bar = server.bars?.(concurrency)
-    if (bar !== undefined) return withoutHistory(this.#properties, bar)
+    if (!this.#isChosen) return createUncheckedResults(this.#properties, "not chosen")
+    if (first.stoppedBy === "server" || shouldStop())
+      return createUncheckedResults(this.#properties, "the test had stopped")
+    const blocker = server.blockers?.(concurrency)
+    if (blocker !== undefined) return createUncheckedResults(this.#properties, blocker)
     const history = this.#history
     const timeout = (this.#options.timeout ?? defaults.timeout) * 1000
-    const workload = server.together({
+    const workload = server.createWorkload({
       history,
       seed,
       timeout,
       hasFaults: fault !== undefined,
-      mayUse: (feature) => this.#mayUse(feature, first, server.barsTogether?.(feature)),
-      hasBroken: (rule) => first.divergences.some(({ id }) => id === rule),
+      mayUse: (feature) => this.#mayUse(feature, first, server.concurrentBlockers?.(feature)),
+      isViolated: (rule) => first.divergences.some(({ id }) => id === rule),
       note: (text) => this.notes.push(text),
     })
-    const isPhaseOver = after(Math.max(phaseBudget, timeout))
-    const course = await new Phase(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
+    const isPhaseOver = startTimer(Math.max(phaseBudget, timeout))
+    const outcome = await new WorkloadRunner(workload, history, { timeout, fault, faults, shouldStop }).run(() =>
       server.isAlive(),
     )
-    this.#error = course.error
+    this.#error = outcome.error
     if (fault !== undefined && history.isLong)
       this.notes.push("The faults ended early, because the history grew too long.")
-    const isLate = fault === undefined ? isPhaseOver : after(checkTimeouts * timeout)
-    return resultsOf(this.#properties, history.lines, course, { known, isLate: () => isLate() || shouldStop() })
+    const isLate = fault === undefined ? isPhaseOver : startTimer(checkTimeouts * timeout)
+    return createConcurrentResults(this.#properties, history.lines, outcome, {
+      known,
+      isLate: () => isLate() || shouldStop(),
+    })
   }
 
   /** After the cleanup: writes the record, and throws the error of a fault that has failed. */
@@ -100,8 +104,8 @@ export class Together {
     throw this.#error
   }
 
-  #mayUse(feature: string, first: Findings, bar: string | undefined): boolean {
-    const reason = reasonAgainst(feature, first, this.#options.features) ?? bar
+  #mayUse(feature: string, first: PhaseResults, blocker: string | undefined): boolean {
+    const reason = findSkipReason(feature, first, this.#options.features) ?? blocker
     if (reason !== undefined)
       this.notes.push(`The concurrent clients skipped the feature ${feature}, because ${reason}.`)
     return reason === undefined
@@ -109,9 +113,9 @@ export class Together {
 }
 
 /** If the second phase alone was chosen, it uses all features. */
-function reasonAgainst(
+function findSkipReason(
   feature: string,
-  { features, divergences }: Findings,
+  { features, divergences }: PhaseResults,
   chosen: TestOptions["features"],
 ): string | undefined {
   if (features.some(({ name, status }) => name === feature && status === "not offered")) return "it is not offered"
@@ -122,7 +126,7 @@ function reasonAgainst(
 
 /** Rejects a file that cannot be written. An existing file stays as it is. */
 function checkRecord(file: string): void {
-  writing(file, () => {
+  withFileError(file, () => {
     const isNew = !existsSync(file)
     closeSync(openSync(file, "a"))
     if (isNew) rmSync(file)
@@ -130,10 +134,10 @@ function checkRecord(file: string): void {
 }
 
 function saveRecord(file: string, history: History): void {
-  writing(file, () => history.save(file))
+  withFileError(file, () => history.save(file))
 }
 
-function writing(file: string, write: () => void): void {
+function withFileError(file: string, write: () => void): void {
   try {
     write()
   } catch (cause) {

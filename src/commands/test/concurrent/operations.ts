@@ -1,7 +1,7 @@
 import { cached } from "../../../support/collections.ts"
 
 /** The fields that each line of a history has. */
-export interface Line {
+export interface RecordedLine {
   readonly process?: string | number
   readonly type?: string
   readonly f?: string
@@ -11,17 +11,17 @@ export interface Line {
 }
 
 /** A request and its response. An event is both. */
-export interface Operation<L extends Line = Line> {
+export interface RecordedOperation<L extends RecordedLine = RecordedLine> {
   readonly request: L
   readonly answer: L
   /** Whether the process still waited for another response when it sent the request. */
   readonly wasPipelined: boolean
   /** The earlier operation of the same process that was answered last. */
-  readonly previous: Operation<L> | undefined
+  readonly previous: RecordedOperation<L> | undefined
 }
 
 /** Joins each response in the lines of a history with its request. */
-export function operationsOf<L extends Line>(lines: readonly L[]): readonly Operation<L>[] {
+export function pairOperations<L extends RecordedLine>(lines: readonly L[]): readonly RecordedOperation<L>[] {
   const processes = new Map<unknown, Process<L>>()
   return lines.flatMap((line) => {
     const process = cached(processes, line.process, (): Process<L> => ({ open: new Map() }))
@@ -36,11 +36,11 @@ export function operationsOf<L extends Line>(lines: readonly L[]): readonly Oper
   })
 }
 
-interface Process<L extends Line> {
-  readonly open: Map<number | undefined, Pick<Operation<L>, "request" | "wasPipelined">>
-  latest?: Operation<L>
+interface Process<L extends RecordedLine> {
+  readonly open: Map<number | undefined, Pick<RecordedOperation<L>, "request" | "wasPipelined">>
+  latest?: RecordedOperation<L>
 }
 
-export function succeeded({ request, answer }: Operation, ...fs: readonly string[]): boolean {
+export function succeeded({ request, answer }: RecordedOperation, ...fs: readonly string[]): boolean {
   return answer.type === "ok" && fs.includes(request.f ?? "")
 }

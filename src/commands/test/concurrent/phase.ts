@@ -2,21 +2,21 @@ import { setTimeout as sleep } from "node:timers/promises"
 import type { QuorateError } from "../../../support/errors.ts"
 import type { History } from "../../../wire/recorder/history.ts"
 import { inSeconds } from "../../../wire/trouble.ts"
-import type { Fault } from "../options.ts"
-import { after, Deadline } from "./deadline.ts"
+import type { ServerFaultInjector } from "../options.ts"
+import { PhaseDeadline, startTimer } from "./deadline.ts"
 import { inject } from "./fault.ts"
-import type { Workload } from "./workload.ts"
+import type { ConcurrentWorkload } from "./workload.ts"
 
-export interface Plan {
+export interface PhaseOptions {
   /** Milliseconds that a response may take. All limits grow with it. */
   readonly timeout: number
-  readonly fault?: Fault | undefined
+  readonly fault?: ServerFaultInjector | undefined
   readonly faults: number
   readonly shouldStop: () => boolean
 }
 
 /** How the phase went, apart from the responses in its history. */
-export interface Course {
+export interface PhaseOutcome {
   /** How often the cluster served again: after each fault, and for the final reads. */
   recoveries: number
   /** The cluster did not serve again. */
@@ -28,10 +28,10 @@ export interface Course {
 }
 
 /** Clients work for so many milliseconds, and longer while the history has fewer lines. */
-const enough = { time: 3500, lines: 600 }
+const minimumWork = { time: 3500, lines: 600 }
 
 /** Milliseconds for which clients work before the first fault, and after each recovery. */
-const calm = 1500
+const faultFreeTime = 1500
 /** Milliseconds that a phase without faults may take, however short the request timeout is. */
 const shortestLimit = 10_000
 /** The share of that limit for the workload. The rest is left for the final reads. */
@@ -42,47 +42,47 @@ const faultTimeouts = 12
 const graceTimeouts = { recovery: 3, finish: 0.3 }
 
 /** Lets clients work at once, during the user's faults if there are any, and then reads all that they wrote. */
-export class Phase {
-  readonly #course: Course = { recoveries: 0 }
-  readonly #workload: Workload
+export class WorkloadRunner {
+  readonly #outcome: PhaseOutcome = { recoveries: 0 }
+  readonly #workload: ConcurrentWorkload
   readonly #history: History
-  readonly #plan: Plan
+  readonly #plan: PhaseOptions
   /** Milliseconds for a whole phase without faults. */
   readonly #limit: number
   /** Milliseconds for a fault, and again for the recovery. */
-  readonly #patience: number
+  readonly #faultTimeout: number
 
-  constructor(workload: Workload, history: History, plan: Plan) {
+  constructor(workload: ConcurrentWorkload, history: History, plan: PhaseOptions) {
     this.#workload = workload
     this.#history = history
     this.#plan = plan
     this.#limit = Math.max(shortestLimit, plan.timeout)
-    this.#patience = faultTimeouts * plan.timeout
+    this.#faultTimeout = faultTimeouts * plan.timeout
   }
 
-  async run(isAlive: () => Promise<boolean>): Promise<Course> {
-    const course = this.#course
+  async run(isAlive: () => Promise<boolean>): Promise<PhaseOutcome> {
+    const outcome = this.#outcome
     try {
       await this.#stages()
     } finally {
       this.#history.end()
       this.#workload.close()
     }
-    const isSuspect = course.unfinished !== undefined && course.outage === undefined && course.error === undefined
+    const isSuspect = outcome.unfinished !== undefined && outcome.outage === undefined && outcome.error === undefined
     if (isSuspect && !this.#plan.shouldStop() && !(await isAlive()))
-      course.outage = { after: "concurrent clients run", waited: "connect again", awaited: "no response" }
-    return course
+      outcome.outage = { after: "concurrent clients run", waited: "connect again", awaited: "no response" }
+    return outcome
   }
 
   async #stages(): Promise<void> {
     const { fault, shouldStop } = this.#plan
-    const course = this.#course
+    const outcome = this.#outcome
     const workload = this.#workload
-    const isLate = after(this.#limit)
-    const isTimeToRead = after(workShare * this.#limit)
-    const unprepared = await new Deadline(() => isTimeToRead() || shouldStop()).run((one) => workload.prepare(one))
+    const isLate = startTimer(this.#limit)
+    const isTimeToRead = startTimer(workShare * this.#limit)
+    const unprepared = await new PhaseDeadline(() => isTimeToRead() || shouldStop()).run((one) => workload.prepare(one))
     if (unprepared !== undefined) {
-      course.unfinished = `timed out waiting for ${unprepared}`
+      outcome.unfinished = `timed out waiting for ${unprepared}`
       return
     }
 
@@ -90,70 +90,70 @@ export class Phase {
     const working = workload.work(() => isOver || shouldStop() || this.#history.isLong)
     // The error of a client is thrown below.
     working.catch(() => {})
-    await (fault === undefined ? this.#letWork(isTimeToRead) : this.#strike(fault)).finally(() => {
+    await (fault === undefined ? this.#letWork(isTimeToRead) : this.#injectFaults(fault)).finally(() => {
       isOver = true
     })
-    await this.#finish(working, fault === undefined ? isLate : after(this.#patience))
+    await this.#finish(working, fault === undefined ? isLate : startTimer(this.#faultTimeout))
   }
 
   async #letWork(isLate: () => boolean): Promise<void> {
-    const isLongEnough = after(enough.time)
-    await this.#until(() => isLate() || (isLongEnough() && this.#history.lines.length >= enough.lines))
+    const isLongEnough = startTimer(minimumWork.time)
+    await this.#until(() => isLate() || (isLongEnough() && this.#history.lines.length >= minimumWork.lines))
   }
 
-  async #strike(fault: Fault): Promise<void> {
-    const course = this.#course
-    await this.#until(after(calm))
+  async #injectFaults(fault: ServerFaultInjector): Promise<void> {
+    const outcome = this.#outcome
+    await this.#until(startTimer(faultFreeTime))
     for (let round = 1; round <= this.#plan.faults && !this.#isCutShort && !this.#history.isLong; round += 1) {
       const leader = await this.#workload.leader()
       this.#history.note({ fault: round, leader })
-      const error = await inject(fault, { round, ...(leader && { leader }) }, this.#patience)
-      if (error !== undefined) course.error = error
+      const error = await inject(fault, { round, ...(leader && { leader }) }, this.#faultTimeout)
+      if (error !== undefined) outcome.error = error
       // The cleanup needs the servers too, so this waits a little even after an interrupt.
-      const awaited = await this.#deadline(after(this.#patience), graceTimeouts.recovery).run((one) =>
+      const awaited = await this.#deadline(startTimer(this.#faultTimeout), graceTimeouts.recovery).run((one) =>
         this.#workload.recover(one),
       )
       if (this.#isCutShort) return
       if (awaited !== undefined) return this.#noteOutage(`fault ${round}`, awaited)
-      course.recoveries += 1
+      outcome.recoveries += 1
       this.#history.note({ recovered: round })
-      await this.#until(after(calm))
+      await this.#until(startTimer(faultFreeTime))
     }
   }
 
   async #finish(working: Promise<void>, isLate: () => boolean): Promise<void> {
-    const course = this.#course
+    const outcome = this.#outcome
     const awaited = await this.#deadline(isLate, graceTimeouts.finish).run(async (deadline) => {
       await working
       await this.#workload.settle(deadline)
       if (!this.#isCutShort) await this.#workload.readToEnd(deadline)
     })
-    if (this.#isCutShort) course.unfinished = "stopped before the final reads"
-    else if (this.#history.isEnded) course.unfinished = "the responses were too large to keep"
-    else if (awaited === undefined) course.recoveries += 1
+    if (this.#isCutShort) outcome.unfinished = "stopped before the final reads"
+    else if (this.#history.isEnded) outcome.unfinished = "the responses were too large to keep"
+    else if (awaited === undefined) outcome.recoveries += 1
     else {
-      course.unfinished = `timed out waiting for ${awaited}`
-      if (course.recoveries > 0) this.#noteOutage("the last fault", awaited)
+      outcome.unfinished = `timed out waiting for ${awaited}`
+      if (outcome.recoveries > 0) this.#noteOutage("the last fault", awaited)
     }
   }
 
   get #isCutShort(): boolean {
-    return this.#plan.shouldStop() || this.#course.error !== undefined || this.#course.outage !== undefined
+    return this.#plan.shouldStop() || this.#outcome.error !== undefined || this.#outcome.outage !== undefined
   }
 
   /** Once the phase is cut short, the stage has only so many timeouts left. */
-  #deadline(isLate: () => boolean, timeouts: number): Deadline {
+  #deadline(isLate: () => boolean, timeouts: number): PhaseDeadline {
     let isGraceOver: (() => boolean) | undefined
-    return new Deadline(() => {
-      if (this.#isCutShort) isGraceOver ??= after(timeouts * this.#plan.timeout)
+    return new PhaseDeadline(() => {
+      if (this.#isCutShort) isGraceOver ??= startTimer(timeouts * this.#plan.timeout)
       return isLate() || this.#history.isEnded || isGraceOver?.() === true
     })
   }
 
   #noteOutage(fault: string, awaited: string): void {
     if (this.#history.isEnded) return
-    const waited = `wait ${inSeconds(this.#patience)} for the cluster`
-    this.#course.outage = { after: fault, waited, awaited: `still waiting for ${awaited}` }
+    const waited = `wait ${inSeconds(this.#faultTimeout)} for the cluster`
+    this.#outcome.outage = { after: fault, waited, awaited: `still waiting for ${awaited}` }
   }
 
   async #until(isOver: () => boolean): Promise<void> {

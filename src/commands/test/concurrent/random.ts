@@ -8,12 +8,15 @@ export function weighted<const Value>(
 }
 
 /** One of some items, for a number that was generated before anybody knew how many there are. */
-export function pick<Item>(items: readonly Item[], drawn: number): Item {
-  return items[drawn % items.length] as Item
+export function pick<Item>(items: readonly Item[], generated: number): Item {
+  return items[generated % items.length] as Item
 }
 
 /** Generates steps without end, a few at a time. */
-export function* endless<Step>(steps: fc.Arbitrary<Step>, seed: number): Generator<Step> {
+export function* generateForever<ZooKeeperClientStep>(
+  steps: fc.Arbitrary<ZooKeeperClientStep>,
+  seed: number,
+): Generator<ZooKeeperClientStep> {
   for (let round = 0; ; round += 1)
     yield* fc.sample(steps, { seed: Math.imul(seed, 1_000_003) + round, numRuns: 50, unbiased: true })
 }

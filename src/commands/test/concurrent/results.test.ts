@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { History, type Outcome } from "../../../wire/recorder/history.ts"
-import { liveSystems, rulesOf } from "../catalog.ts"
+import { liveSystems, selectRules } from "../catalog.ts"
 import { kafkaLiveProperties } from "./kafka/properties.ts"
-import { resultsOf } from "./results.ts"
+import { createConcurrentResults } from "./results.ts"
 
 const partition = "quorate-test-0a1b2c3d-1t-0"
 
@@ -19,7 +19,12 @@ async function resultsAfter(outcomeAt: (offset: number) => Outcome, lost = 0) {
     await read({})
   }
   await read({ final: true }, records.slice(0, records.length - lost))
-  return resultsOf(kafkaLiveProperties, history.lines, { recoveries: 1 }, { known: [], isLate: () => false })
+  return createConcurrentResults(
+    kafkaLiveProperties,
+    history.lines,
+    { recoveries: 1 },
+    { known: [], isLate: () => false },
+  )
 }
 
 test("a rule counts only the answers that it says something about", async () => {
@@ -50,6 +55,6 @@ test("an answer that the judge cannot read leaves the phase undecided", async ()
 })
 
 test.each(liveSystems)("no two rules of %s have one name", (system) => {
-  const names = rulesOf([system]).map(({ name }) => name)
+  const names = selectRules([system]).map(({ name }) => name)
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
 })

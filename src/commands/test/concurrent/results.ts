@@ -7,12 +7,12 @@ import { QuorateError } from "../../../support/errors.ts"
 import { formatCount } from "../../../support/text.ts"
 import { ownPrefix } from "../options.ts"
 import type { Divergence, FeatureResult } from "../report.ts"
-import { type Line, type Operation, operationsOf } from "./operations.ts"
-import type { Course } from "./phase.ts"
-import { concurrency, type LiveProperties, rulesIn, servesAgain } from "./properties.ts"
+import { pairOperations, type RecordedLine, type RecordedOperation } from "./operations.ts"
+import type { PhaseOutcome } from "./phase.ts"
+import { concurrency, type LiveProperties, listLiveRules, servesAgain } from "./properties.ts"
 
 /** What the second phase adds to the report. */
-export interface Results {
+export interface ConcurrentResults {
   readonly row: FeatureResult
   readonly divergences: readonly Divergence[]
   readonly requests: number
@@ -23,40 +23,40 @@ export interface Results {
 type Found = Pick<Divergence, "rule" | "lines" | "expected">
 
 /** With fewer acknowledged writes, or fewer reads that show data, a history says too little. */
-const fewest = 10
+const minSuccesses = 10
 /** Microseconds of CPU time that the checker always gets, so that a busy machine does not make the verdict undecided. */
 const cpuAllowance = { base: 1_500_000, perLine: 200 }
 
-export function withoutHistory(properties: LiveProperties, reason: string): Results {
-  const unchecked = Object.values(rulesIn(properties)).map((rule) => ({ ...rule, checks: 0, failures: 0 }))
+export function createUncheckedResults(properties: LiveProperties, reason: string): ConcurrentResults {
+  const unchecked = Object.values(listLiveRules(properties)).map((rule) => ({ ...rule, checks: 0, failures: 0 }))
   const row = { name: concurrency, status: "not checked", reason, rules: unchecked } as const
   return { row, divergences: [], requests: 0, isUndecided: false }
 }
 
 /** Checks a history, and counts the responses that each rule was checked against. */
-export function resultsOf(
+export function createConcurrentResults(
   properties: LiveProperties,
   lines: readonly string[],
-  course: Course,
+  outcome: PhaseOutcome,
   { known, isLate }: { readonly known: readonly string[]; readonly isLate: () => boolean },
-): Results {
+): ConcurrentResults {
   const parsed = lines.map((line) => JSON.parse(line))
-  const report = judged(lines, isLate)
+  const report = checkHistory(lines, isLate)
   const undecided = typeof report === "string" ? report : undefined
   const { violation, others = [], leftOut = [] } = typeof report === "string" ? ({} as Partial<HistoryReport>) : report
   const violations = violation === undefined ? [] : [violation, ...others]
-  const found = [...violations.flatMap((one) => foundIn(one, properties)), ...outageIn(course)]
+  const found = [...violations.flatMap((one) => describeViolation(one, properties)), ...describeOutage(outcome)]
   const byRule = groupBy(found, ({ rule }) => rule.name)
 
   let checkedLines = parsed.length
   if (undecided !== undefined) checkedLines = 0
   else if (!properties.judgesAll && violation !== undefined) checkedLines = violation.line
-  const operations = operationsOf<Line>(parsed.slice(0, checkedLines))
+  const operations = pairOperations<RecordedLine>(parsed.slice(0, checkedLines))
   const counts: Readonly<Record<string, number>> = {
     ...properties.counts(operations, parsed[0].config),
-    [servesAgain.name]: course.recoveries + outageIn(course).length,
+    [servesAgain.name]: outcome.recoveries + describeOutage(outcome).length,
   }
-  const rules = Object.values(rulesIn(properties)).map((rule) => {
+  const rules = Object.values(listLiveRules(properties)).map((rule) => {
     const failures = byRule.has(rule.name) ? 1 : 0
     return { ...rule, checks: Math.max(counts[rule.name] ?? 0, failures), failures }
   })
@@ -67,7 +67,10 @@ export function resultsOf(
     isKnown: known.includes(id),
   }))
   const reason =
-    undecided ?? course.unfinished ?? leftOut.find(({ isDoubt }) => isDoubt)?.why ?? tooLittleIn(operations, properties)
+    undecided ??
+    outcome.unfinished ??
+    leftOut.find(({ isDoubt }) => isDoubt)?.why ??
+    describeLowProgress(operations, properties)
   let status: Pick<FeatureResult, "status" | "reason"> = { status: "passed" }
   if (found.length > 0) status = { status: "diverges" }
   else if (reason !== undefined) status = { status: "not checked", reason: printable(reason) }
@@ -80,7 +83,7 @@ export function resultsOf(
 }
 
 /** The report of the checker, or why it gives no verdict. Even if it is late, the checker gets the CPU time that a usual history needs. */
-function judged(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
+function checkHistory(lines: readonly string[], isLate: () => boolean): HistoryReport | string {
   const start = process.cpuUsage()
   const microseconds = cpuAllowance.base + cpuAllowance.perLine * lines.length
   try {
@@ -101,9 +104,9 @@ function judged(lines: readonly string[], isLate: () => boolean): HistoryReport 
 const prefixes = new RegExp(`${ownPrefix}[\\da-f]+-`, "g")
 
 /** A text of the checker, with `…` for the prefix that all names of a test have. */
-const shortly = (text: string): string => printable(text.replaceAll(prefixes, "…"))
+const abbreviate = (text: string): string => printable(text.replaceAll(prefixes, "…"))
 
-function foundIn(
+function describeViolation(
   { promise, operation, matters, allowed }: HistoryViolation,
   { rules }: LiveProperties,
 ): readonly Found[] {
@@ -113,14 +116,14 @@ function foundIn(
   const rule = rules[name ?? ""] ?? Object.values(rules).at(-1)
   const before = matters.filter(({ lines }) => lines[0] !== operation.lines[0])
   const lineOf = ({ process, request, answer }: ToldOperation) => ({
-    request: shortly(`client ${process} ${request}`),
-    answer: shortly(answer),
+    request: abbreviate(`client ${process} ${request}`),
+    answer: abbreviate(answer),
   })
-  const expected = shortly(allowed.join(", or ")) || "a response that is consistent with the others"
+  const expected = abbreviate(allowed.join(", or ")) || "a response that is consistent with the others"
   return rule === undefined ? [] : [{ rule, lines: [...before, operation].map(lineOf), expected }]
 }
 
-function outageIn({ outage }: Course): readonly Found[] {
+function describeOutage({ outage }: PhaseOutcome): readonly Found[] {
   if (outage === undefined) return []
   const lines = [
     { request: outage.after, answer: "ended" },
@@ -129,9 +132,9 @@ function outageIn({ outage }: Course): readonly Found[] {
   return [{ rule: servesAgain, lines, expected: "every server is available again" }]
 }
 
-function tooLittleIn(operations: readonly Operation[], properties: LiveProperties): string | undefined {
+function describeLowProgress(operations: readonly RecordedOperation[], properties: LiveProperties): string | undefined {
   const { writes, reads } = properties.progress(operations)
-  if (Math.min(writes, reads) >= fewest) return undefined
+  if (Math.min(writes, reads) >= minSuccesses) return undefined
   const errors = groupBy(
     operations.flatMap(({ answer }) => answer.error ?? []),
     (error) => error,

@@ -1,9 +1,9 @@
 import type { History } from "../../../wire/recorder/history.ts"
-import type { Leader } from "../options.ts"
-import type { Deadline } from "./deadline.ts"
+import type { LeaderAddress } from "../options.ts"
+import type { PhaseDeadline } from "./deadline.ts"
 
 /** What the clients of the second phase get. */
-export interface Assignment {
+export interface WorkloadContext {
   readonly history: History
   readonly seed: number
   readonly hasFaults: boolean
@@ -12,23 +12,23 @@ export interface Assignment {
   /** Whether clients may use a feature of the first phase. If not, the report says why. */
   mayUse(feature: string): boolean
   /** Whether the first phase has seen this rule broken. The history must not show the same difference again. */
-  hasBroken(rule: string): boolean
+  isViolated(rule: string): boolean
   /** Adds a sentence to the report. */
   note(text: string): void
 }
 
 /** Clients that work on a server at once. `Server.close` removes all that they create. */
-export interface Workload {
+export interface ConcurrentWorkload {
   /** Creates topics or nodes, and puts their settings into the header of the history. */
-  prepare(deadline: Deadline): Promise<void>
+  prepare(deadline: PhaseDeadline): Promise<void>
   /** Ends soon after `isOver`. */
   work(isOver: () => boolean): Promise<void>
-  leader(): Promise<Leader | undefined>
+  leader(): Promise<LeaderAddress | undefined>
   /** Waits until every server serves as it did at the start. */
-  recover(deadline: Deadline): Promise<void>
+  recover(deadline: PhaseDeadline): Promise<void>
   /** Ends the transactions or the sessions of the clients. */
-  settle(deadline: Deadline): Promise<void>
-  readToEnd(deadline: Deadline): Promise<void>
+  settle(deadline: PhaseDeadline): Promise<void>
+  readToEnd(deadline: PhaseDeadline): Promise<void>
   /** Closes all connections. Later requests fail at once. */
   close(): void
 }

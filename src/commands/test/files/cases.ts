@@ -6,7 +6,7 @@ import { inputError } from "../../../support/problem.ts"
 import { checkDocument, partAt } from "../../../support/validate.ts"
 import { parseText, type SpecDocument } from "../../../support/yaml/document.ts"
 import type { LiveSystem } from "../catalog.ts"
-import { inOrder, titles } from "../messages/sentences.ts"
+import { sortDivergences, titles } from "../messages/sentences.ts"
 import type { SavedCase } from "../options.ts"
 import type { Divergence, TestReport } from "../report.ts"
 import { caseSchema, idSchema } from "./schemas.ts"
@@ -17,8 +17,8 @@ const format = "quorate-cases/1"
 export const bytesMax = 4 * 1024 * 1024
 
 /** The divergences of a test as YAML. The requests stand in comments, because only the calls are read again. */
-export function casesText(report: TestReport): string {
-  const cases = inOrder(report).flatMap((one) => ["", ...caseLines(one, report).map((line) => `  ${line}`)])
+export function formatCases(report: TestReport): string {
+  const cases = sortDivergences(report).flatMap((one) => ["", ...formatCase(one, report).map((line) => `  ${line}`)])
   return [
     "# To run these cases again: quorate test URL --replay FILE",
     "# To accept them:           quorate test URL --known FILE",
@@ -30,15 +30,15 @@ export function casesText(report: TestReport): string {
   ].join("\n")
 }
 
-function caseLines(
+function formatCase(
   { id, rule, lines, expected, calls, without }: Divergence,
   { system }: TestReport,
 ): readonly string[] {
-  const story = lines.map(({ request, answer }) => `  ${request} → ${answer}`)
+  const timeline = lines.map(({ request, answer }) => `  ${request} → ${answer}`)
   const inFlow = (value: unknown): string =>
     stringify(value, { collectionStyle: "flow", lineWidth: 0, compat: "yaml-1.1" }).trim()
   return [
-    ...[`${rule.says}.`, ...story, `  ${titles[system]}: ${expected}`].map((line) => `# ${comment(line)}`),
+    ...[`${rule.says}.`, ...timeline, `  ${titles[system]}: ${expected}`].map((line) => `# ${comment(line)}`),
     `- id: ${id}`,
     ...(without === undefined ? [] : [`  without: ${inFlow(without)}`]),
     ...(calls === undefined ? [] : [calls.length === 0 ? "  calls: []" : "  calls:"]),
@@ -54,7 +54,7 @@ const comment = (text: string): string =>
 export function readCases(file: string, system: LiveSystem): readonly SavedCase[] {
   const document = parseText(readText(file, bytesMax), file)
   const schema = caseSchema(system)
-  const cases = idsIn(document, system).flatMap((_, index) => {
+  const cases = readIds(document, system).flatMap((_, index) => {
     const at = ["divergences", index]
     return partAt(document.data, [...at, "calls"]) === undefined ? [] : [checkDocument(document, schema, { at })]
   })
@@ -64,7 +64,7 @@ export function readCases(file: string, system: LiveSystem): readonly SavedCase[
 }
 
 /** The ids of the divergences in saved cases or in a report. */
-export function idsIn(document: SpecDocument, system: LiveSystem): readonly string[] {
+export function readIds(document: SpecDocument, system: LiveSystem): readonly string[] {
   if (partAt(document.data, ["divergences"]) === undefined) {
     const says = "expected the cases of quorate test --save, or the output of quorate test --json, found no divergences"
     throw inputError("BAD_SPEC", document.file, [{ line: 1, column: 1, says }])

@@ -5,26 +5,26 @@ import { describe, expect, test } from "vitest"
 import { fencedBlocks } from "../../../../test/markdown.ts"
 import { brokenGuarantee, nastyText, someReport } from "../../../../test/test-reports.ts"
 import { fileIn, toyRoot } from "../../../../test/toy-io.ts"
-import { callsOf } from "../../../oracle/strict/core/cases.ts"
-import { type Call, commandsOf } from "../../../oracle/strict/core/feature.ts"
+import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
+import { type CommandCall, collectCommands } from "../../../oracle/strict/core/feature.ts"
 import { packageRoot } from "../../../support/package-root.ts"
 import { liveSystems, models } from "../catalog.ts"
 import type { TestReport } from "../report.ts"
-import { bytesMax, casesText, readCases } from "./cases.ts"
+import { bytesMax, formatCases, readCases } from "./cases.ts"
 import { readKnown } from "./known.ts"
 
 const root = toyRoot()
 const id = "requests-are-answered/create"
 
 /** A report with one divergence that has these calls, and a server's worst text. */
-function reportWith(system: TestReport["system"], calls: readonly Call[]): TestReport {
+function reportWith(system: TestReport["system"], calls: readonly CommandCall[]): TestReport {
   const lines = [{ request: nastyText, answer: nastyText }]
   return { ...someReport, system, divergences: [{ ...brokenGuarantee, id, lines, expected: nastyText, calls }] }
 }
 
-const someCalls = (system: TestReport["system"]): readonly Call[] =>
-  [...commandsOf(models[system].features)].flatMap(([name, one]) =>
-    fc.sample(callsOf(name, one), { seed: 1, numRuns: 1 }),
+const someCalls = (system: TestReport["system"]): readonly CommandCall[] =>
+  [...collectCommands(models[system].features)].flatMap(([name, one]) =>
+    fc.sample(callArbitrary(name, one), { seed: 1, numRuns: 1 }),
   )
 
 describe.each(liveSystems)("every command of %s", (system) => {
@@ -32,7 +32,7 @@ describe.each(liveSystems)("every command of %s", (system) => {
   const report = reportWith(system, calls)
 
   test.each([
-    ["saved cases", casesText(report)],
+    ["saved cases", formatCases(report)],
     ["the output of --json, as PowerShell writes it", Buffer.from(`\ufeff${JSON.stringify(report)}`, "utf16le")],
   ])("is read again from %s", (_, text) => {
     const file = fileIn(root, "cases", text)
@@ -42,9 +42,9 @@ describe.each(liveSystems)("every command of %s", (system) => {
 })
 
 describe("saved cases that cannot be run", () => {
-  const call = someCalls("zookeeper").find((one) => Object.keys(one).length > 2) as Call
+  const call = someCalls("zookeeper").find((one) => Object.keys(one).length > 2) as CommandCall
   const [, , key = ""] = Object.keys(call)
-  const saved = (changes: object): string => casesText(reportWith("zookeeper", [{ ...call, ...changes }]))
+  const saved = (changes: object): string => formatCases(reportWith("zookeeper", [{ ...call, ...changes }]))
 
   test.each([
     ["a misspelt command", saved({ command: `${call.command}x` }), /:12:\d+: .*command: .*did you mean/],

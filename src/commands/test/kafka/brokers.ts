@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Offer } from "../../../oracle/strict/kafka/state.ts"
+import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { Connection } from "../../../wire/kafka/connection.ts"
 import { type Api, apis } from "../../../wire/kafka/messages.ts"
@@ -7,14 +7,14 @@ import { commonVersions, type Offered } from "../../../wire/kafka/negotiation.ts
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { addressText } from "../../../wire/url.ts"
 import type { VersionUse } from "../report.ts"
-import type { Reach } from "../server.ts"
-import { Hindered, NoAnswer } from "../server.ts"
-import { Turns } from "../turns.ts"
-import type { Contact } from "./contact.ts"
-import { Openings } from "./groups/openings.ts"
-import { Link } from "./link.ts"
+import type { TestConnectOptions } from "../server.ts"
+import { BlockedError, MissingResponseError } from "../server.ts"
+import { RunLimiter } from "../turns.ts"
+import type { DiscoveredCluster } from "./contact.ts"
+import { PrejoinedGroupPool } from "./groups/openings.ts"
+import { KafkaRunLink } from "./link.ts"
 import { below } from "./terms/settings.ts"
-import { type Terms, usualTerms } from "./terms/terms.ts"
+import { type ClusterConstraints, defaultConstraints } from "./terms/terms.ts"
 
 /** Settings and quotas with which a broker closes or delays new connections. The test stays far below `manyConnections`. */
 const connectionLimits = [
@@ -26,10 +26,10 @@ const connectionLimits = [
 const manyConnections = 500
 
 /** The brokers of a cluster, each with the one address that we may connect to. */
-export class Brokers {
+export class TestedBrokers {
   readonly ids: readonly number[]
   readonly first: number
-  readonly offer: Offer
+  readonly offer: KafkaCapabilities
   readonly addresses: ReadonlyMap<number, Address>
   /** In milliseconds. */
   readonly timeout: number
@@ -39,27 +39,27 @@ export class Brokers {
   /** A request to remove something got no response. Then runs leave that to the end of the test. */
   isRemovalStuck = false
   readonly hasAuthorizer: boolean
-  readonly terms: Terms
-  readonly turns = new Turns(Number.POSITIVE_INFINITY)
+  readonly constraints: ClusterConstraints
+  readonly limiter = new RunLimiter(Number.POSITIVE_INFINITY)
   /** A broker has refused a connection, so the test opens as few as it can. */
-  isCrowded = false
+  isConnectionLimited = false
   /** The end of the longest pause that a quota has asked for, and the APIs that got one. */
   throttledUntil = 0
   readonly throttled = new Set<Api>()
-  readonly openings: Openings = new Openings(this)
-  readonly #reach: Reach
+  readonly prejoinedGroups: PrejoinedGroupPool = new PrejoinedGroupPool(this)
+  readonly #reach: TestConnectOptions
   readonly #offered: Offered
   readonly #used = new Map<Api, Set<number>>()
   #links = 0
 
-  constructor({ addresses, offered, hasAuthorizer }: Contact, reach: Reach) {
+  constructor({ addresses, offered, hasAuthorizer }: DiscoveredCluster, reach: TestConnectOptions) {
     this.addresses = addresses
     this.ids = [...addresses.keys()]
     this.first = this.ids[0] ?? 0
     this.timeout = reach.timeout
     this.prefix = reach.prefix
     this.hasAuthorizer = hasAuthorizer
-    this.terms = usualTerms(addresses.size)
+    this.constraints = defaultConstraints(addresses.size)
     this.#reach = reach
     this.#offered = offered
     this.offer = {
@@ -70,32 +70,32 @@ export class Brokers {
   }
 
   /** No name of one link begins with the topic of another one. `isOver` ends its waiting. */
-  newLink(isOver: () => boolean = () => false, without: readonly string[] = []): Link {
+  newLink(isOver: () => boolean = () => false, without: readonly string[] = []): KafkaRunLink {
     this.#links += 1
-    return new Link(this, `${this.prefix}-${this.#links}t`, isOver, without)
+    return new KafkaRunLink(this, `${this.prefix}-${this.#links}t`, isOver, without)
   }
 
-  /** Tries again for a while if a limit on connections may be in the way. Throws `Hindered` or `NoAnswer`. */
+  /** Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or `MissingResponseError`. */
   async connect(broker: number, isOver: () => boolean = () => false): Promise<Connection> {
     const address = this.addresses.get(broker)
     if (address === undefined)
-      throw new NoAnswer(`the response names broker ${broker}, which the cluster does not have`)
+      throw new MissingResponseError(`the response names broker ${broker}, which the cluster does not have`)
     const end = performance.now() + this.timeout / 4
     for (;;) {
       const opened = await Connection.open(address, this.#reach).catch(asTrouble)
       if (!(opened instanceof Trouble)) return opened
       const limit = ["closedByServer", "timedOut"].includes(opened.kind) ? this.#connectionLimit() : undefined
-      if (limit === undefined) throw new NoAnswer(`${addressText(address)}: ${opened.message}`)
-      this.isCrowded = true
-      this.turns.halve()
-      this.terms.notes.add(`The test reduced its parallel runs, because ${limit}`)
-      if (performance.now() > end || isOver()) throw new Hindered(limit)
+      if (limit === undefined) throw new MissingResponseError(`${addressText(address)}: ${opened.message}`)
+      this.isConnectionLimited = true
+      this.limiter.halve()
+      this.constraints.notes.add(`The test reduced its parallel runs, because ${limit}`)
+      if (performance.now() > end || isOver()) throw new BlockedError(limit)
       await sleep(100)
     }
   }
 
   #connectionLimit(): string | undefined {
-    const { settings } = this.terms
+    const { settings } = this.constraints
     const effect = "limits connections"
     const general = connectionLimits.map((name) => settings.blame(name, below(manyConnections), effect)).find(Boolean)
     return (general ?? settings.blame("max.connections.per.ip.overrides", Boolean, effect))?.message
@@ -106,7 +106,7 @@ export class Brokers {
     return (
       isOpen &&
       loginAge < 0.5 &&
-      (idleTime < 100 || idleTime < this.terms.settings.least("connections.max.idle.ms") / 2)
+      (idleTime < 100 || idleTime < this.constraints.settings.least("connections.max.idle.ms") / 2)
     )
   }
 

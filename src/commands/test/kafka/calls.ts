@@ -1,16 +1,18 @@
-import type { Answer } from "../../../oracle/strict/core/exchange.ts"
-import type { Operations } from "../../../oracle/strict/kafka/operations/index.ts"
-import { groupCalls } from "./groups/index.ts"
-import type { Link } from "./link.ts"
-import { logCalls } from "./logs/index.ts"
-import { producerCalls } from "./producers/index.ts"
+import type { StrictResponse } from "../../../oracle/strict/core/exchange.ts"
+import type { StrictKafkaOperations } from "../../../oracle/strict/kafka/operations/index.ts"
+import { createGroupCalls } from "./groups/index.ts"
+import type { KafkaRunLink } from "./link.ts"
+import { createLogCalls } from "./logs/index.ts"
+import { createProducerCalls } from "./producers/index.ts"
 
 /** Turns requests of the model into requests of the protocol, and their responses back. */
-export type Calls<Names extends keyof Operations = keyof Operations> = {
-  readonly [f in Names]: (request: Operations[f]["request"]) => Promise<Answer<Operations[f]["answer"]>>
+export type KafkaCalls<Names extends keyof StrictKafkaOperations = keyof StrictKafkaOperations> = {
+  readonly [f in Names]: (
+    request: StrictKafkaOperations[f]["request"],
+  ) => Promise<StrictResponse<StrictKafkaOperations[f]["answer"]>>
 }
 
 /** All requests of one run. */
-export function callsOn(link: Link): Calls {
-  return { ...logCalls(link), ...producerCalls(link), ...groupCalls(link) }
+export function createCalls(link: KafkaRunLink): KafkaCalls {
+  return { ...createLogCalls(link), ...createProducerCalls(link), ...createGroupCalls(link) }
 }

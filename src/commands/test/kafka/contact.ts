@@ -9,11 +9,11 @@ import type { Offered } from "../../../wire/kafka/negotiation.ts"
 import { asTrouble } from "../../../wire/trouble.ts"
 import { addressText } from "../../../wire/url.ts"
 import { ownPrefix } from "../options.ts"
-import type { Reach } from "../server.ts"
-import { lacking } from "./terms/refusals.ts"
+import type { TestConnectOptions } from "../server.ts"
+import { describeMissingPermission } from "./terms/refusals.ts"
 
 /** A cluster that may be tested. */
-export interface Contact {
+export interface DiscoveredCluster {
   /** By the id of the broker. */
   readonly addresses: ReadonlyMap<number, Address>
   readonly offered: Offered
@@ -21,8 +21,11 @@ export interface Contact {
 }
 
 /** Meets the servers at the given addresses with requests that change nothing, and rejects a cluster that is not safe to test. */
-export async function contact(given: readonly Address[], reach: Reach): Promise<Contact> {
-  const greetings = await Promise.all(given.map((address) => greet(address, reach)))
+export async function discoverCluster(
+  given: readonly Address[],
+  reach: TestConnectOptions,
+): Promise<DiscoveredCluster> {
+  const greetings = await Promise.all(given.map((address) => probeBroker(address, reach)))
   refuseStrangers(greetings)
   const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [Greeting & Visibility]
   if (!reach.allowShared) refuseShared(metadata, gap)
@@ -35,11 +38,11 @@ export async function contact(given: readonly Address[], reach: Reach): Promise<
         "The test needs all brokers. Add them to the URL with commas, or pass --allow-advertised.",
     )
   const advertised = [...addresses.values()].filter((address) => !given.includes(address))
-  await Promise.all(advertised.map((address) => greet(address, reach)))
+  await Promise.all(advertised.map((address) => probeBroker(address, reach)))
   return { addresses, offered: connection.offered, hasAuthorizer }
 }
 
-async function greet(address: Address, reach: Reach): Promise<Greeting & Visibility> {
+async function probeBroker(address: Address, reach: TestConnectOptions): Promise<Greeting & Visibility> {
   const greeting = await bootstrap(address, { ...reach, listsTopics: !reach.allowShared }).catch((error) => {
     throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${asTrouble(error).message}`))
   })
@@ -49,7 +52,7 @@ async function greet(address: Address, reach: Reach): Promise<Greeting & Visibil
   if (denied.length === 0) return { ...greeting, ...visibility }
   throw new QuorateError(
     "UNREACHABLE",
-    `${addressText(address)}: ${lacking("Describe", "topics")}\n` +
+    `${addressText(address)}: ${describeMissingPermission("Describe", "topics")}\n` +
       `Allow all operations on the topics, groups and transactional ids with the prefix ${ownPrefix}, and DescribeConfigs on the cluster.`,
   )
 }

@@ -2,27 +2,27 @@ import { expect, test } from "vitest"
 import { KafkaRecorder } from "../../../../test/generated/kafka-recorder.ts"
 import { runs } from "../../../../test/thorough.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
-import { drawCalls } from "../../../oracle/strict/core/cases.ts"
-import { checksOf, type Steps } from "../../../oracle/strict/core/exchange.ts"
-import { type Command, commandsOf } from "../../../oracle/strict/core/feature.ts"
-import { imagine } from "../../../oracle/strict/core/imagine.ts"
-import type { Fields } from "../../../oracle/strict/core/pattern.ts"
+import { generateCalls } from "../../../oracle/strict/core/cases.ts"
+import { checkResponse, type ExchangeSteps } from "../../../oracle/strict/core/exchange.ts"
+import { collectCommands, type StrictCommand } from "../../../oracle/strict/core/feature.ts"
+import { simulate } from "../../../oracle/strict/core/imagine.ts"
+import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import { kafkaModel } from "../../../oracle/strict/kafka/index.ts"
 import { read } from "../../../oracle/strict/kafka/logs/reading.ts"
 import { hasOpenTransaction } from "../../../oracle/strict/kafka/producers/state.ts"
-import type { Offer, State } from "../../../oracle/strict/kafka/state.ts"
+import type { KafkaCapabilities, StrictKafkaState } from "../../../oracle/strict/kafka/state.ts"
 import { apis } from "../../../wire/kafka/messages.ts"
 import { newRandom } from "../../vectors/vector.ts"
 
-type Commands = ReadonlyMap<string, Command<State>>
+type Commands = ReadonlyMap<string, StrictCommand<StrictKafkaState>>
 
-const offer: Offer = {
+const offer: KafkaCapabilities = {
   brokers: 3,
   versions: Object.fromEntries(Object.entries(apis).map(([api, { versions }]) => [api, versions])),
   levels: { "transaction.version": 2, "group.version": 1, "metadata.version": 30 },
 }
 
-const all = commandsOf(kafkaModel.features)
+const all = collectCommands(kafkaModel.features)
 
 const suites = kafkaModel.features.map(({ name, rules, commands, uses = [] }) => ({
   name,
@@ -30,9 +30,10 @@ const suites = kafkaModel.features.map(({ name, rules, commands, uses = [] }) =>
   commands: new Map([...all].filter(([command]) => command in commands || uses.includes(command))),
 }))
 
-function* run(commands: Commands, seed: number, recorder: KafkaRecorder): Steps {
+function* run(commands: Commands, seed: number, recorder: KafkaRecorder): ExchangeSteps {
   const state = yield* kafkaModel.begin(offer)
-  for (const call of drawCalls(commands, seed)) yield* (commands.get(call.command) as Command<State>).play(state, call)
+  for (const call of generateCalls(commands, seed))
+    yield* (commands.get(call.command) as StrictCommand<StrictKafkaState>).play(state, call)
   recorder.isFinal = !hasOpenTransaction(state.producers)
   for (const partition of state.partitions ?? [])
     for (const isolation of ["read_uncommitted", "read_committed"] as const)
@@ -40,17 +41,17 @@ function* run(commands: Commands, seed: number, recorder: KafkaRecorder): Steps 
 }
 
 /** A random run in which each request gets one of its right responses. `imagine` throws if there is none. */
-function imagined(commands: Commands, seed: number): { lines: readonly Fields[]; checked: readonly string[] } {
+function imagined(commands: Commands, seed: number): { lines: readonly ExchangeFields[]; checked: readonly string[] } {
   const recorder = new KafkaRecorder()
   const checked: string[] = []
-  for (const one of imagine(run(commands, seed, recorder), newRandom(seed).below)) {
+  for (const one of simulate(run(commands, seed, recorder), newRandom(seed).below)) {
     recorder.add(one)
-    checked.push(...checksOf(one.exchange, one.answer).map(({ expectation: [rule] }) => rule.name))
+    checked.push(...checkResponse(one.exchange, one.answer).map(({ expectation: [rule] }) => rule.name))
   }
   return { lines: recorder.lines, checked }
 }
 
-function outcomeOf(lines: readonly Fields[]): string {
+function outcomeOf(lines: readonly ExchangeFields[]): string {
   const { verdict, violation } = judgeHistory(historyOf(JSON.parse(JSON.stringify(lines))))
   return violation?.promise?.name ?? verdict
 }
@@ -77,7 +78,7 @@ test("each command has one feature, and each that a feature uses exists", () => 
   expect(kafkaModel.features.flatMap(({ uses = [] }) => uses).filter((name) => !all.has(name))).toEqual([])
 })
 
-test.each<[property: string, feature: string, alter: (line: Fields) => Fields | false]>([
+test.each<[property: string, feature: string, alter: (line: ExchangeFields) => ExchangeFields | false]>([
   ["only-committed-is-visible", "transactions", (line) => line.f === "commit" && { ...line, f: "abort" }],
   ["acknowledged-records-survive", "produce", (line) => Array.isArray(line.records) && { ...line, records: [] }],
   [

@@ -1,23 +1,23 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Connection } from "../../../wire/kafka/connection.ts"
-import { Hindered, NoAnswer, Stopped } from "../server.ts"
-import type { Brokers } from "./brokers.ts"
+import { BlockedError, MissingResponseError, TestStoppedError } from "../server.ts"
+import type { TestedBrokers } from "./brokers.ts"
 import { below } from "./terms/settings.ts"
 
 /** A run waits for quotas for at most so many timeouts. */
-const mostWaiting = 12
+const maxThrottleTimeouts = 12
 
 /** The connections of one run. They obey throttling, and are replaced before a broker would close them. */
-export class Lines {
+export class ConnectionPool {
   /** Milliseconds that quotas have cost so far. */
   waited = 0
-  readonly #brokers: Brokers
+  readonly #brokers: TestedBrokers
   readonly #isOver: () => boolean
   readonly #start = performance.now()
   readonly #current = new Map<string, Connection>()
   readonly #all: Connection[] = []
 
-  constructor(brokers: Brokers, isOver: () => boolean) {
+  constructor(brokers: TestedBrokers, isOver: () => boolean) {
     this.#brokers = brokers
     this.#isOver = isOver
   }
@@ -36,27 +36,27 @@ export class Lines {
   }
 
   /** A quota holds for all connections of a user, and old versions and writes with acks=0 do not announce its delay. */
-  get throttling(): Hindered | undefined {
-    return this.#brokers.throttledUntil > this.#start ? new Hindered("a quota delayed the response") : undefined
+  get throttling(): BlockedError | undefined {
+    return this.#brokers.throttledUntil > this.#start ? new BlockedError("a quota delayed the response") : undefined
   }
 
   /** Why a request got no response. `sent` names it. */
-  silence(connection: Connection, sent: string): Hindered | NoAnswer {
+  explainNoResponse(connection: Connection, sent: string): BlockedError | MissingResponseError {
     const { kind, message = "no response" } = connection.trouble ?? {}
-    let excuse: Hindered | undefined
-    if (kind === "timedOut") excuse = this.throttling
-    else if (kind === "closedByServer") excuse = this.#closing(connection)
-    return excuse ?? new NoAnswer(`${sent}: ${message}`)
+    let exemption: BlockedError | undefined
+    if (kind === "timedOut") exemption = this.throttling
+    else if (kind === "closedByServer") exemption = this.#closing(connection)
+    return exemption ?? new MissingResponseError(`${sent}: ${message}`)
   }
 
   close(): void {
     for (const connection of this.#all) connection.close()
   }
 
-  #closing({ loginAge, idleTime }: Connection): Hindered | undefined {
+  #closing({ loginAge, idleTime }: Connection): BlockedError | undefined {
     if (loginAge >= 1)
-      return new Hindered("the SASL session expired while the request was in flight (connections.max.reauth.ms)")
-    const { settings } = this.#brokers.terms
+      return new BlockedError("the SASL session expired while the request was in flight (connections.max.reauth.ms)")
+    const { settings } = this.#brokers.constraints
     if (settings.areHidden && idleTime < 500) return undefined
     return settings.blame(
       "connections.max.idle.ms",
@@ -66,11 +66,11 @@ export class Lines {
   }
 
   async #obey(connection: Connection): Promise<void> {
-    if (this.waited + connection.throttleTime > mostWaiting * this.#brokers.timeout)
-      throw new Hindered(`a quota throttles the client for more than ${mostWaiting} times --timeout`)
+    if (this.waited + connection.throttleTime > maxThrottleTimeouts * this.#brokers.timeout)
+      throw new BlockedError(`a quota throttles the client for more than ${maxThrottleTimeouts} times --timeout`)
     this.waited += connection.throttleTime
     while (connection.throttleTime > 0) {
-      if (this.#isOver()) throw new Stopped()
+      if (this.#isOver()) throw new TestStoppedError()
       await sleep(Math.min(50, connection.throttleTime))
     }
   }

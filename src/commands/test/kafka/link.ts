@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Answer as Found } from "../../../oracle/strict/core/exchange.ts"
+import type { StrictResponse as Found } from "../../../oracle/strict/core/exchange.ts"
 import type { Connection } from "../../../wire/kafka/connection.ts"
 import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
 import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
-import { Hindered, NotOffered, retryBackoff, Stopped } from "../server.ts"
-import type { Brokers } from "./brokers.ts"
-import { Lines } from "./lines.ts"
-import { isNotYet, refusal } from "./refusal.ts"
+import { BlockedError, NotOfferedError, retryBackoff, TestStoppedError } from "../server.ts"
+import type { TestedBrokers } from "./brokers.ts"
+import { ConnectionPool } from "./lines.ts"
+import { isRetriable, toRejection } from "./refusal.ts"
 import { undo } from "./removal.ts"
-import { errorsIn, lawfulCause } from "./terms/refusals.ts"
+import { collectErrors, findConfiguredCause } from "./terms/refusals.ts"
 import { below } from "./terms/settings.ts"
 
-export interface Sending {
+export interface KafkaSendOptions {
   /** The request cannot be put into a version outside these. */
   readonly minVersion?: number | undefined
   readonly maxVersion?: number | undefined
@@ -20,7 +20,7 @@ export interface Sending {
   /** Milliseconds for which a healthy broker may hold the request, on top of the timeout. */
   readonly waits?: number | undefined
   /** The request only prepares another one. It has the newest version, and the report does not name it. */
-  readonly isAside?: boolean | undefined
+  readonly isAuxiliary?: boolean | undefined
 }
 
 type Coordinator = Found<{ readonly nodeId: number }>
@@ -31,8 +31,8 @@ const shortestLifetime = 2000
 const keyTypes = { group: 0, transaction: 1 } as const
 
 /** The connections of one run, and the names that it may write to. */
-export class Link {
-  readonly brokers: Brokers
+export class KafkaRunLink {
+  readonly brokers: TestedBrokers
   readonly topic: string
   /** API versions that requests avoid, such as "JoinGroup v6". */
   readonly without: readonly string[]
@@ -52,41 +52,43 @@ export class Link {
   surplus: [message: string, bytes: number][] = []
   /** Work for the end of the run, such as aborting a transaction. It is done from the last to the first. */
   readonly cleanups: (() => Promise<unknown>)[] = []
-  readonly lines: Lines
+  readonly lines: ConnectionPool
   /** When something that the run relies on may expire, by the name of the setting. */
   readonly #expiries = new Map<string, { readonly end: number; readonly isGuess: boolean }>()
   readonly #coordinators = new Map<string, Coordinator>()
 
   #isOver: () => boolean
 
-  constructor(brokers: Brokers, topic: string, isOver: () => boolean, without: readonly string[]) {
+  constructor(brokers: TestedBrokers, topic: string, isOver: () => boolean, without: readonly string[]) {
     this.without = without
     this.#isOver = isOver
     this.brokers = brokers
     this.topic = topic
-    this.lines = new Lines(brokers, () => this.#isOver())
+    this.lines = new ConnectionPool(brokers, () => this.#isOver())
   }
 
   /** The run relies on something that a broker may drop after so many milliseconds. By default, that is the value of the setting. */
-  relyOn(setting: string, lifetime = this.brokers.terms.settings.least(setting)): void {
-    const isGuess = this.brokers.terms.settings.areHidden && !Number.isFinite(lifetime)
+  relyOn(setting: string, lifetime = this.brokers.constraints.settings.least(setting)): void {
+    const isGuess = this.brokers.constraints.settings.areHidden && !Number.isFinite(lifetime)
     const end = performance.now() + (isGuess ? shortestLifetime : lifetime)
     if (end < (this.#expiries.get(setting)?.end ?? Infinity)) this.#expiries.set(setting, { end, isGuess })
   }
 
   /** Set once something that the run relies on may have expired. */
-  get expiry(): Hindered | undefined {
+  get expiry(): BlockedError | undefined {
     const expired = [...this.#expiries].find(([, { end }]) => end < performance.now())
     if (expired === undefined) return undefined
     const [setting, { isGuess }] = expired
     const effect = "is shorter than a run"
-    return isGuess ? this.brokers.terms.settings.blame(setting, Boolean, effect) : new Hindered(`${setting} ${effect}`)
+    return isGuess
+      ? this.brokers.constraints.settings.blame(setting, Boolean, effect)
+      : new BlockedError(`${setting} ${effect}`)
   }
 
-  /** Throws `Hindered` if the cluster is known not to allow something. */
-  require(activity: keyof Brokers["terms"]["bars"]): void {
-    const bar = this.brokers.terms.bars[activity]
-    if (bar !== undefined) throw new Hindered(bar, { isHarmless: true })
+  /** Throws `BlockedError` if the cluster is known not to allow something. */
+  require(activity: keyof TestedBrokers["constraints"]["blockers"]): void {
+    const blocker = this.brokers.constraints.blockers[activity]
+    if (blocker !== undefined) throw new BlockedError(blocker, { isHarmless: true })
   }
 
   /** A name that belongs to this run, such as a transactional id. */
@@ -107,50 +109,58 @@ export class Link {
   }
 
   /** The version that a request of the current call gets. */
-  version(api: Api, { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAside }: Sending = {}): number {
+  version(
+    api: Api,
+    { minVersion = 0, maxVersion = Number.POSITIVE_INFINITY, isAuxiliary }: KafkaSendOptions = {},
+  ): number {
     const [first, last] = this.brokers.offer.versions[api] ?? [0, -1]
     const newest = Math.min(last, maxVersion)
     const count = newest - Math.max(first, minVersion) + 1
     for (let more = 0; more < count; more += 1) {
-      const version = newest - (((isAside === true ? 0 : this.age) + more) % count)
+      const version = newest - (((isAuxiliary === true ? 0 : this.age) + more) % count)
       if (!this.without.includes(`${api} v${version}`)) return version
     }
-    throw new NotOffered(api)
+    throw new NotOfferedError(api)
   }
 
-  /** Sends a request, and again only if a quota has refused it. Throws `Hindered`, `NoAnswer`, `NotOffered` or `Stopped`. */
-  async call<A extends Api>(broker: number, api: A, request: Requests[A], sending: Sending = {}): Promise<Answers[A]> {
-    if (this.#isOver()) throw new Stopped()
-    const version = this.version(api, sending)
-    const connection = await this.connection(broker, sending.channel)
-    this.note(api, version, sending)
-    const answer = await connection.call(api, request, {
+  /** Sends a request, and again only if a quota has refused it. Throws `BlockedError`, `NoAnswer`, `NotOfferedError` or `TestStoppedError`. */
+  async call<A extends Api>(
+    broker: number,
+    api: A,
+    request: Requests[A],
+    sendOptions: KafkaSendOptions = {},
+  ): Promise<Answers[A]> {
+    if (this.#isOver()) throw new TestStoppedError()
+    const version = this.version(api, sendOptions)
+    const connection = await this.connection(broker, sendOptions.channel)
+    this.note(api, version, sendOptions)
+    const response = await connection.call(api, request, {
       version,
-      timeout: this.brokers.timeout + (sending.waits ?? 0),
+      timeout: this.brokers.timeout + (sendOptions.waits ?? 0),
       onSurplus: (bytes) => this.surplus.push([`${api} v${version}`, bytes]),
     })
-    if (typeof answer === "string") throw this.lines.silence(connection, `${api} v${version}`)
-    const pause = throttleTimeIn(answer)
+    if (typeof response === "string") throw this.lines.explainNoResponse(connection, `${api} v${version}`)
+    const pause = throttleTimeIn(response)
     if (pause > 0) this.brokers.noteThrottling(api, pause)
-    for (const refused of errorsIn(answer)) {
+    for (const refused of collectErrors(response)) {
       if (refused.error === "THROTTLING_QUOTA_EXCEEDED")
-        return this.#callAgain(pause, () => this.call(broker, api, request, sending))
+        return this.#callAgain(pause, () => this.call(broker, api, request, sendOptions))
       const limit = api === "JoinGroup" ? "group.max.size" : "group.consumer.max.size"
       const full =
         refused.error === "GROUP_MAX_SIZE_REACHED" &&
-        this.brokers.terms.settings.blame(limit, below(10), "allows no further member")
+        this.brokers.constraints.settings.blame(limit, below(10), "allows no further member")
       if (full) throw full
-      const cause = lawfulCause(api, refused)
-      if (cause !== undefined) throw new Hindered(cause)
+      const cause = findConfiguredCause(api, refused)
+      if (cause !== undefined) throw new BlockedError(cause)
     }
-    return answer
+    return response
   }
 
   /** Counts a version as used. `call` does so by itself. */
-  note(api: Api, version: number, { isAside }: Sending = {}): void {
+  note(api: Api, version: number, { isAuxiliary }: KafkaSendOptions = {}): void {
     this.brokers.noteUse(api, version)
     this.lastSent = `${api} v${version}`
-    if (isAside !== true) this.via = this.lastSent
+    if (isAuxiliary !== true) this.via = this.lastSent
   }
 
   connection(broker: number, channel = ""): Promise<Connection> {
@@ -158,11 +168,11 @@ export class Link {
   }
 
   /** Asks again until the response is good or the time is over, and returns the last response. */
-  async until<Answer>(ask: () => Promise<Answer>, isGood: (answer: Answer) => boolean): Promise<Answer> {
+  async until<Answer>(ask: () => Promise<Answer>, isGood: (response: Answer) => boolean): Promise<Answer> {
     const end = performance.now() + 2 * this.brokers.timeout - this.lines.waited
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
-      const answer = await ask()
-      if (isGood(answer) || performance.now() > end + this.lines.waited) return answer
+      const response = await ask()
+      if (isGood(response) || performance.now() > end + this.lines.waited) return response
       await sleep(pause)
     }
   }
@@ -177,12 +187,12 @@ export class Link {
     const ask = async (): Promise<Answer | { readonly error: string }> => {
       const found = this.#coordinators.get(name) ?? (await this.findCoordinator(type, key))
       if (found.error !== undefined) return { error: found.error }
-      const answer = await send(found.nodeId)
-      if (isNotYet(answer)) this.#coordinators.delete(name)
+      const response = await send(found.nodeId)
+      if (isRetriable(response)) this.#coordinators.delete(name)
       else this.#coordinators.set(name, found)
-      return answer
+      return response
     }
-    return this.until(ask, (answer) => !isNotYet(answer))
+    return this.until(ask, (response) => !isRetriable(response))
   }
 
   /** Undoes the run as far as the server allows, and closes the connections. */
@@ -201,10 +211,10 @@ export class Link {
 
   async findCoordinator(type: keyof typeof keyTypes, key: string): Promise<Coordinator> {
     const request = { key, coordinatorKeys: [key], keyType: keyTypes[type] }
-    const answer = await this.call(this.brokers.first, "FindCoordinator", request, { isAside: true })
+    const response = await this.call(this.brokers.first, "FindCoordinator", request, { isAuxiliary: true })
     const { errorCode, nodeId } =
-      this.version("FindCoordinator", { isAside: true }) < 4 ? answer : only(answer.coordinators)
-    return refusal(errorCode) ?? { nodeId }
+      this.version("FindCoordinator", { isAuxiliary: true }) < 4 ? response : only(response.coordinators)
+    return toRejection(errorCode) ?? { nodeId }
   }
 
   /** The connection waits for the pause. Kafka rounds a short one down to 0, so each try also counts a little. */

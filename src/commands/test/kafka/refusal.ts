@@ -1,17 +1,18 @@
 import { errorName } from "../../../wire/kafka/errors.ts"
 
 /** Errors that mean "nothing was done, ask again". */
-const notYet = [
+const retriableErrors = [
   "COORDINATOR_LOAD_IN_PROGRESS",
   "COORDINATOR_NOT_AVAILABLE",
   "NOT_COORDINATOR",
   "CONCURRENT_TRANSACTIONS",
 ]
 
-export const isNotYet = ({ error }: { readonly error?: string | undefined }): boolean => notYet.includes(error ?? "")
+export const isRetriable = ({ error }: { readonly error?: string | undefined }): boolean =>
+  retriableErrors.includes(error ?? "")
 
 /** The rejection that an error code stands for. `refusal(code) ?? { offset }` is a response for the model. */
-export const refusal = (...codes: readonly number[]): { readonly error: string } | undefined => {
+export const toRejection = (...codes: readonly number[]): { readonly error: string } | undefined => {
   const code = codes.find((one) => one !== 0)
   return code === undefined ? undefined : { error: errorName(code) }
 }

@@ -2,7 +2,7 @@ import { escapeControlCharacters } from "../../../support/printable.ts"
 import { wrapText } from "../../../support/text.ts"
 
 /** How a report is printed. */
-export interface Look {
+export interface ReportStyle {
   readonly width: number
   /** Each rule with its count, and every request of a divergence. */
   readonly isVerbose: boolean
@@ -10,12 +10,12 @@ export interface Look {
 }
 
 /** For a file, or the message of an error. */
-export const plainLook: Look = {
+export const plainStyle: ReportStyle = {
   width: 120,
   isVerbose: false,
   paint: { strong: String, faint: String, good: String, bad: String },
 }
 
 /** Wraps a text that may come from a server. */
-export const paragraph = (text: string, { width }: Look, first: string, rest = first): readonly string[] =>
+export const wrapParagraph = (text: string, { width }: ReportStyle, first: string, rest = first): readonly string[] =>
   wrapText(escapeControlCharacters(text), width, first, rest)

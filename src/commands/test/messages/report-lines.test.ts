@@ -3,12 +3,15 @@ import { expect, test } from "vitest"
 import { brokenGuarantee, difference, nastyReport, someReport } from "../../../../test/test-reports.ts"
 import { colours } from "../../../../test/toy-io.ts"
 import type { TestReport } from "../report.ts"
-import { type Look, plainLook } from "./look.ts"
-import { reportLines } from "./report-lines.ts"
-import type { Tested } from "./sentences.ts"
+import { plainStyle, type ReportStyle } from "./look.ts"
+import { formatReport } from "./report-lines.ts"
+import type { TestReportView } from "./sentences.ts"
 
-const printed = (changes: Partial<TestReport>, look: Partial<Look> = {}, options: Partial<Tested> = {}): string =>
-  reportLines({ report: { ...someReport, ...changes }, ...options }, { ...plainLook, ...look }).join("\n")
+const printed = (
+  changes: Partial<TestReport>,
+  style: Partial<ReportStyle> = {},
+  options: Partial<TestReportView> = {},
+): string => formatReport({ report: { ...someReport, ...changes }, ...options }, { ...plainStyle, ...style }).join("\n")
 
 test("a report has the verdict, the features, what was not checked, and broken guarantees before conventions", () => {
   expect(printed({}, { width: 80 })).toBe(`✗ violated: kafka://localhost:9092 violates 1 guarantee and 1 convention

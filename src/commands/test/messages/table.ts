@@ -1,8 +1,15 @@
 import { alignColumns, widest } from "../../../support/columns.ts"
 import { formatNumber } from "../../../support/text.ts"
 import type { FeatureResult, RuleResult } from "../report.ts"
-import { type Look, paragraph } from "./look.ts"
-import { checkedRules, failsTest, remarkOn, shownFeatures, sum, type Tested } from "./sentences.ts"
+import { type ReportStyle, wrapParagraph } from "./look.ts"
+import {
+  countCheckedRules,
+  describeFeature,
+  failsTest,
+  selectShownFeatures,
+  sum,
+  type TestReportView,
+} from "./sentences.ts"
 
 export const featureHeads = ["Feature", "Result", "Rules", "Checks"] as const
 
@@ -16,16 +23,21 @@ export interface FeatureRow {
   readonly isBad: boolean
 }
 
-export function featureRows(tested: Tested): readonly FeatureRow[] {
+export function createFeatureRows(tested: TestReportView): readonly FeatureRow[] {
   const { report } = tested
-  return shownFeatures(tested).map((feature) => {
+  return selectShownFeatures(tested).map((feature) => {
     const { name, status, rules } = feature
     const isBad = report.divergences.some((one) => one.feature === name && failsTest(one))
     const checks = formatNumber(sum(rules.map((one) => one.checks)))
     return {
       feature,
-      cells: [name, `${isBad ? "✗" : marks[status]} ${status}`, `${checkedRules(feature)} of ${rules.length}`, checks],
-      remark: remarkOn(feature, report),
+      cells: [
+        name,
+        `${isBad ? "✗" : marks[status]} ${status}`,
+        `${countCheckedRules(feature)} of ${rules.length}`,
+        checks,
+      ],
+      remark: describeFeature(feature, report),
       isBad,
     }
   })
@@ -34,9 +46,9 @@ export function featureRows(tested: Tested): readonly FeatureRow[] {
 /** A remark stands beside its row if that leaves it so many characters, and below it if not. */
 const remarkRoom = 22
 
-export function tableLines(tested: Tested, look: Look): readonly string[] {
-  const { good, bad, faint } = look.paint
-  const rows = featureRows(tested)
+export function formatTable(tested: TestReportView, style: ReportStyle): readonly string[] {
+  const { good, bad, faint } = style.paint
+  const rows = createFeatureRows(tested)
   const cells = [featureHeads, ...rows.map((row) => row.cells)]
   const toRight = (text: string, column: 2 | 3): string => text.padStart(widest(cells.map((row) => row[column])))
   const [head = "", ...lines] = alignColumns(
@@ -45,17 +57,17 @@ export function tableLines(tested: Tested, look: Look): readonly string[] {
   const body = rows.flatMap(({ feature, remark, isBad }, at) => {
     const paint = isBad ? bad : feature.status === "passed" ? good : String
     const isRepeated = feature.status === "not checked" && remark !== "" && remark === rows[at - 1]?.remark
-    const [first = "", ...rest] = withRemark(lines[at] ?? "", isRepeated ? "for the same reason" : remark, look)
+    const [first = "", ...rest] = withRemark(lines[at] ?? "", isRepeated ? "for the same reason" : remark, style)
     return [first.replace(/[✓✗] \w+/, paint), ...rest]
   })
   return [faint(head), ...body]
 }
 
-function withRemark(row: string, remark: string, look: Look): readonly string[] {
+function withRemark(row: string, remark: string, style: ReportStyle): readonly string[] {
   if (remark === "") return [row]
-  const isBeside = look.width - row.length - 2 >= Math.min(remark.length, remarkRoom)
-  if (isBeside) return paragraph(remark, look, `${row}  `, " ".repeat(row.length + 2))
-  return [row, ...paragraph(remark, look, "      ").map(look.paint.faint)]
+  const isBeside = style.width - row.length - 2 >= Math.min(remark.length, remarkRoom)
+  if (isBeside) return wrapParagraph(remark, style, `${row}  `, " ".repeat(row.length + 2))
+  return [row, ...wrapParagraph(remark, style, "      ").map(style.paint.faint)]
 }
 
 export function ruleMark({ kind, checks, failures }: RuleResult): string {
@@ -64,8 +76,8 @@ export function ruleMark({ kind, checks, failures }: RuleResult): string {
 }
 
 /** Each rule, and how many responses were compared with it. */
-export function ruleLines(tested: Tested, { paint }: Look): readonly string[] {
-  const rows = shownFeatures(tested).flatMap(({ name, rules }) => [
+export function formatRules(tested: TestReportView, { paint }: ReportStyle): readonly string[] {
+  const rows = selectShownFeatures(tested).flatMap(({ name, rules }) => [
     ["", "", paint.strong(name)],
     ...rules.map((rule) => [
       formatNumber(rule.checks),

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest"
 import { counterServer, counters } from "../../../../test/toy-counters.ts"
-import { Campaign } from "./campaign.ts"
-import { notesOn, resultsOf, verdictOf } from "./results.ts"
+import { TestCampaign } from "./campaign.ts"
+import { createResults, decideVerdict, listNotes } from "./results.ts"
 
 async function explore(server = counterServer(), plan = {}) {
-  const usual = { seed: 1, runs: 40, budget: Infinity, patience: 60_000, parallel: 4, shouldStop: () => false }
-  const search = new Campaign({ model: counters, server }, { features: counters.features, ...usual, ...plan })
+  const usual = { seed: 1, runs: 40, budget: Infinity, lagTimeout: 60_000, parallel: 4, shouldStop: () => false }
+  const search = new TestCampaign({ model: counters, server }, { features: counters.features, ...usual, ...plan })
   await search.explore()
   return search
 }
 
-const requestsOf = (search: Campaign, id: string) => search.findings.get(id)?.lines.map(({ request }) => request)
+const requestsOf = (search: TestCampaign, id: string) => search.findings.get(id)?.lines.map(({ request }) => request)
 
 test("a right server passes, each rule is counted, and each run cleans up", async () => {
   const server = counterServer()
   const search = await explore(server)
-  const results = resultsOf(counters.features, { offer: undefined }, search, [])
-  expect([search.tally.runs, server.open.size, verdictOf(results, ["counters"], false)]).toEqual([40, 0, "passed"])
+  const results = createResults(counters.features, { offer: undefined }, search, [])
+  expect([search.tally.runs, server.open.size, decideVerdict(results, ["counters"], false)]).toEqual([40, 0, "passed"])
   const counts = results.features.flatMap(({ rules }) => rules.map(({ checks }) => checks))
   expect(counts.reduce((a, b) => a + b)).toBe(search.tally.requests)
   expect(Math.min(...counts)).toBeGreaterThan(50)
@@ -48,8 +48,8 @@ test.each([1, 2, 3, 4])(
 test("a write that always goes wrong is left out, and hides no read", async () => {
   const search = await explore(counterServer((f, value) => (f === "peek" ? value : value + 1)))
   expect([[...search.findings.keys()].sort(), search.tally.spoilers]).toEqual([["adds", "reads"], ["add"]])
-  const results = (known: string[]) => resultsOf(counters.features, { offer: undefined }, search, known)
-  expect([["adds"], ["adds", "reads"]].map((known) => verdictOf(results(known), [], false))).toEqual([
+  const results = (known: string[]) => createResults(counters.features, { offer: undefined }, search, known)
+  expect([["adds"], ["adds", "reads"]].map((known) => decideVerdict(results(known), [], false))).toEqual([
     "violated",
     "passed",
   ])
@@ -67,9 +67,9 @@ test("only a read that may lag is sent again", async () => {
 
 test("a read that lags for ever is a finding", async () => {
   const stale = counterServer((f, value) => (f === "peek" ? -1 : value))
-  const search = new Campaign(
+  const search = new TestCampaign(
     { model: counters, server: stale },
-    { features: [], seed: 1, runs: 0, budget: Infinity, patience: 20, parallel: 1, shouldStop: () => false },
+    { features: [], seed: 1, runs: 0, budget: Infinity, lagTimeout: 20, parallel: 1, shouldStop: () => false },
   )
   await search.replay([{ id: "peeks", calls: [{ command: "peek", age: 0, counter: 0 }] }])
   expect(requestsOf(search, "peeks")).toEqual(["peek 0"])
@@ -77,30 +77,33 @@ test("a read that lags for ever is a finding", async () => {
 
 test("a saved case of a feature that the server lacks is named, and not sent", async () => {
   const features = counters.features.map((feature) => ({ ...feature, lacks: () => "no counters" }))
-  const search = new Campaign(
+  const search = new TestCampaign(
     { model: { ...counters, features }, server: counterServer(() => -1) },
-    { features: [], seed: 1, runs: 0, budget: Infinity, patience: 20, parallel: 1, shouldStop: () => false },
+    { features: [], seed: 1, runs: 0, budget: Infinity, lagTimeout: 20, parallel: 1, shouldStop: () => false },
   )
   await search.replay([{ id: "peeks", calls: [{ command: "peek", age: 0, counter: 0 }] }])
-  expect([search.tally.requests, notesOn(search, true)]).toEqual([0, [expect.stringMatching(/^Not run.*: peeks$/)]])
+  expect([search.tally.requests, listNotes(search, true)]).toEqual([0, [expect.stringMatching(/^Not run.*: peeks$/)]])
 })
 
 test("a server that dies is one finding, and ends the test", async () => {
   const search = await explore(counterServer((_, value) => (value > 9 ? undefined : value)))
   expect([search.findings.size, search.stoppedBy]).toEqual([1, "server"])
   expect(search.tally.runs).toBeLessThan(40)
-  expect(notesOn(search, false).join()).toMatch(
+  expect(listNotes(search, false).join()).toMatch(
     /Not fully shrunk.*requests-are-answered.*may have stopped the server.*"add \d to/,
   )
-  expect(resultsOf(counters.features, { offer: undefined }, search, []).features[0]?.status).toBe("diverges")
+  expect(createResults(counters.features, { offer: undefined }, search, []).features[0]?.status).toBe("diverges")
 })
 
 test("an interrupt leaves the verdict open, and nothing behind", async () => {
   let requests = 0
   const server = counterServer((_, value) => ++requests && value)
   const search = await explore(server, { shouldStop: () => requests > 30 })
-  const results = { ...resultsOf(counters.features, { offer: undefined }, search, []), stoppedBy: "interrupt" as const }
-  expect([search.stoppedBy, server.open.size, verdictOf(results, [], false)]).toEqual(["interrupt", 0, "undecided"])
+  const results = {
+    ...createResults(counters.features, { offer: undefined }, search, []),
+    stoppedBy: "interrupt" as const,
+  }
+  expect([search.stoppedBy, server.open.size, decideVerdict(results, [], false)]).toEqual(["interrupt", 0, "undecided"])
   expect(requests).toBeLessThan(40)
 })
 
@@ -114,6 +117,9 @@ test("a bug of ours is thrown after all runs have cleaned up", async () => {
 })
 
 test("a feature that no run has checked gives no pass", async () => {
-  const results = resultsOf(counters.features, { offer: undefined }, await explore(undefined, { runs: 0 }), [])
-  expect([results.features[0]?.status, verdictOf(results, ["counters"], false)]).toEqual(["not checked", "unreached"])
+  const results = createResults(counters.features, { offer: undefined }, await explore(undefined, { runs: 0 }), [])
+  expect([results.features[0]?.status, decideVerdict(results, ["counters"], false)]).toEqual([
+    "not checked",
+    "unreached",
+  ])
 })

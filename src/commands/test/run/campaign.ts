@@ -1,20 +1,20 @@
-import { drawCalls } from "../../../oracle/strict/core/cases.ts"
-import { type Command, commandsOf, type Feature } from "../../../oracle/strict/core/feature.ts"
+import { generateCalls } from "../../../oracle/strict/core/cases.ts"
+import { collectCommands, type StrictCommand, type StrictFeature } from "../../../oracle/strict/core/feature.ts"
 import { protocolRules } from "../../../oracle/strict/core/protocol.ts"
 import type { SavedCase } from "../options.ts"
 import type { TestReport } from "../report.ts"
-import { briefly, type Examined, examine } from "./examine.ts"
-import { type Case, type Finding, play, type Target } from "./play.ts"
-import { Tally } from "./tally.ts"
+import { type ExaminedDivergence, examine, shortLagTimeout } from "./examine.ts"
+import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./play.ts"
+import { TestStatistics } from "./tally.ts"
 
-export interface Plan {
+export interface CampaignOptions {
   /** The features to test. The server offers them all. */
-  readonly features: readonly Feature<unknown, unknown>[]
+  readonly features: readonly StrictFeature<unknown, unknown>[]
   readonly seed: number
   readonly runs: number
   /** Milliseconds after which no run begins. */
   readonly budget: number
-  readonly patience: number
+  readonly lagTimeout: number
   readonly parallel: number
   readonly shouldStop: () => boolean
 }
@@ -23,32 +23,32 @@ export interface Plan {
 const grace = 12_000
 
 /** Runs random calls against a server, a few runs at once, and shrinks one finding of each id. */
-export class Campaign {
-  readonly tally = new Tally()
-  readonly findings = new Map<string, Examined>()
+export class TestCampaign {
+  readonly tally = new TestStatistics()
+  readonly findings = new Map<string, ExaminedDivergence>()
   /** The requests that were open when the server stopped responding. */
   readonly suspects: string[] = []
   /** The ids of saved cases that need a feature which the server does not offer. */
   readonly skipped: string[] = []
   /** The ids of saved cases that a setting or an ACL kept from running to their end. */
-  readonly hindered = new Set<string>()
+  readonly blocked = new Set<string>()
   stoppedBy: TestReport["stoppedBy"]
-  readonly #target: Target
-  readonly #plan: Plan
+  readonly #target: TestTarget
+  readonly #plan: CampaignOptions
   readonly #start = performance.now()
   /** The ids of the findings that wait to be shrunk. */
   readonly #waiting: string[] = []
   /** Bugs of ours. The first one is thrown once all runs have cleaned up. */
   readonly #errors: unknown[] = []
 
-  constructor(target: Target, plan: Plan) {
+  constructor(target: TestTarget, plan: CampaignOptions) {
     this.#target = target
     this.#plan = plan
   }
 
   async explore(): Promise<void> {
     const { features, seed, runs, parallel } = this.#plan
-    const suites = suitesOf(this.#target, features)
+    const suites = createSuites(this.#target, features)
     const shrinking = new Set<Promise<void>>()
     let begun = 0
     await this.#onWorkers(async () => {
@@ -56,7 +56,7 @@ export class Campaign {
         const suite = suites[begun % suites.length]
         if (suite === undefined) return
         const { spoilers, deadVersions: without } = this.tally
-        const calls = drawCalls(suite, Math.imul(seed, 1_000_003) + begun)
+        const calls = generateCalls(suite, Math.imul(seed, 1_000_003) + begun)
         begun += 1
         await this.#run({ calls: calls.filter(({ command }) => !spoilers.includes(command)), without })
         // Shrinking goes on beside the runs, so that neither waits for the other.
@@ -71,7 +71,7 @@ export class Campaign {
 
   /** Runs saved cases as they are. */
   async replay(cases: readonly SavedCase[]): Promise<void> {
-    const offered = offeredCommands(this.#target)
+    const offered = listOfferedCommands(this.#target)
     const left = cases.filter(({ calls }) => calls.every(({ command }) => offered.has(command)))
     this.skipped.push(...cases.filter((one) => !left.includes(one)).map(({ id }) => id))
     await this.#onWorkers(async () => {
@@ -86,22 +86,22 @@ export class Campaign {
     await Promise.all(more)
     if (this.#errors.length > 0) throw this.#errors[0]
     // A server that has died can look like one that limits connections.
-    if (this.tally.hindrances.size > 0 && !(await this.#target.server.isAlive())) this.stoppedBy = "server"
+    if (this.tally.blockers.size > 0 && !(await this.#target.server.isAlive())) this.stoppedBy = "server"
   }
 
-  async #run(next: Case & { readonly id?: string }): Promise<void> {
+  async #run(next: CallSequence & { readonly id?: string }): Promise<void> {
     const { tally } = this
-    const findings = await play(this.#target, next, {
-      patience: (rule) => (this.findings.has(rule) ? briefly : this.#plan.patience),
+    const findings = await runCase(this.#target, next, {
+      lagTimeout: (rule) => (this.findings.has(rule) ? shortLagTimeout : this.#plan.lagTimeout),
       isOver: () => this.#isOver(grace),
       onRequest: () => {
         tally.requests += 1
       },
       onCheck: (rule, isKept) => tally.check(rule, isKept),
       onMessage: (via, isAnswered) => tally.message(via, isAnswered),
-      onHindrance: (hindrance, rules) => {
-        tally.hinder(hindrance, rules)
-        if (next.id !== undefined) this.hindered.add(next.id)
+      onBlocked: (blocker, rules) => {
+        tally.countBlocked(blocker, rules)
+        if (next.id !== undefined) this.blocked.add(next.id)
       },
       onCall: (call, endedRun) => tally.call(call, endedRun),
     })
@@ -116,7 +116,7 @@ export class Campaign {
   }
 
   /** While a finding waits, a shorter one takes its place. A read that may lag does not, because later runs retry it only briefly. */
-  #keep(finding: Finding): void {
+  #keep(finding: RawDivergence): void {
     const { id, calls, mayLag } = finding
     const known = this.findings.get(id)
     if (known === undefined) this.#waiting.push(id)
@@ -126,10 +126,10 @@ export class Campaign {
 
   async #shrinkWaiting(): Promise<void> {
     const isOver = (): boolean => this.#isOver(grace)
-    const limits = { patience: this.#plan.patience, isBroken: (rule: string) => this.findings.has(rule), isOver }
+    const limits = { lagTimeout: this.#plan.lagTimeout, isBroken: (rule: string) => this.findings.has(rule), isOver }
     try {
       for (let id = this.#waiting.shift(); id !== undefined && !isOver(); id = this.#waiting.shift())
-        this.findings.set(id, await examine(this.#target, this.findings.get(id) as Finding, limits))
+        this.findings.set(id, await examine(this.#target, this.findings.get(id) as RawDivergence, limits))
     } catch (error) {
       this.#errors.push(error)
     }
@@ -143,18 +143,18 @@ export class Campaign {
 }
 
 /** The commands of the features that the server offers. */
-const offeredCommands = ({ model, server }: Target): ReadonlyMap<string, Command<unknown>> =>
-  commandsOf(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
+const listOfferedCommands = ({ model, server }: TestTarget): ReadonlyMap<string, StrictCommand<unknown>> =>
+  collectCommands(model.features.filter(({ lacks }) => lacks?.(server.offer) === undefined))
 
 /**
  * The commands that runs generate from, in turn. Each feature has runs of its own, so that one divergence does not hide the others.
  * Further runs mix all features.
  */
-function suitesOf(
-  target: Target,
-  features: readonly Feature<unknown, unknown>[],
-): readonly ReadonlyMap<string, Command<unknown>>[] {
-  const offered = offeredCommands(target)
+function createSuites(
+  target: TestTarget,
+  features: readonly StrictFeature<unknown, unknown>[],
+): readonly ReadonlyMap<string, StrictCommand<unknown>>[] {
+  const offered = listOfferedCommands(target)
   const own = features.map(({ commands, uses = [] }) =>
     [...offered].filter(([name]) => name in commands || uses.includes(name)),
   )

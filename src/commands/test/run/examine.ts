@@ -1,32 +1,36 @@
-import { type Call, commandsOf } from "../../../oracle/strict/core/feature.ts"
+import { type CommandCall, collectCommands } from "../../../oracle/strict/core/feature.ts"
 import type { Divergence } from "../report.ts"
-import { type Case, type Finding, play, type Target } from "./play.ts"
+import { type CallSequence, type RawDivergence, runCase, type TestTarget } from "./play.ts"
 import { shrink } from "./shrink.ts"
 
 /** Milliseconds that a read may lag in a try of shrinking, or if its rule is known to be violated. */
-export const briefly = 150
+export const shortLagTimeout = 150
 
 const repeats = 3
 
 /** Milliseconds for shrinking one finding. */
 const shrinkingTime = 15_000
 
-export interface Limits {
+export interface ExamineLimits {
   /** Milliseconds that a read may lag. */
-  readonly patience: number
+  readonly lagTimeout: number
   readonly isBroken: (rule: string) => boolean
   readonly isOver: () => boolean
 }
 
-export type Examined = Finding & Pick<Divergence, "repeats"> & { readonly isShrunk?: boolean }
+export type ExaminedDivergence = RawDivergence & Pick<Divergence, "repeats"> & { readonly isShrunk?: boolean }
 
 /** Shrinks a finding against the server, and runs the result again to see how often it shows. */
-export async function examine(target: Target, found: Finding, limits: Limits): Promise<Examined> {
-  const { patience, isBroken, isOver } = limits
-  const showAgain = async (again: Case, wait: number): Promise<Finding | undefined> => {
-    const isIt = ({ id }: Finding): boolean => id === found.id
-    const findings = await play(target, again, {
-      patience: (rule) => (rule === found.id || !isBroken(rule) ? wait : briefly),
+export async function examine(
+  target: TestTarget,
+  found: RawDivergence,
+  limits: ExamineLimits,
+): Promise<ExaminedDivergence> {
+  const { lagTimeout, isBroken, isOver } = limits
+  const showAgain = async (again: CallSequence, wait: number): Promise<RawDivergence | undefined> => {
+    const isIt = ({ id }: RawDivergence): boolean => id === found.id
+    const findings = await runCase(target, again, {
+      lagTimeout: (rule) => (rule === found.id || !isBroken(rule) ? wait : shortLagTimeout),
       isOver: (soFar) => soFar.some(isIt) || isOver(),
     })
     return findings.find(isIt)
@@ -34,20 +38,20 @@ export async function examine(target: Target, found: Finding, limits: Limits): P
 
   let smallest = found
   const end = performance.now() + shrinkingTime
-  const attempt = async (calls: readonly Call[]): Promise<readonly Call[] | undefined> => {
-    const shown = await showAgain({ calls, without: found.without }, briefly)
+  const attempt = async (calls: readonly CommandCall[]): Promise<readonly CommandCall[] | undefined> => {
+    const shown = await showAgain({ calls, without: found.without }, shortLagTimeout)
     smallest = shown ?? smallest
     return shown?.calls
   }
-  await shrink(found.calls, commandsOf(target.model.features), attempt, () => isOver() || performance.now() > end)
+  await shrink(found.calls, collectCommands(target.model.features), attempt, () => isOver() || performance.now() > end)
   const isShrunk = !isOver() && performance.now() < end
   // Most findings have nothing to do with the versions that the run avoided.
-  if (found.without !== undefined) smallest = (await showAgain({ calls: smallest.calls }, briefly)) ?? smallest
+  if (found.without !== undefined) smallest = (await showAgain({ calls: smallest.calls }, shortLagTimeout)) ?? smallest
 
   // Repeats wait in full until one has shown it. If the response was merely late, shrinking has gone astray.
   let shown = 0
   for (let tries = 0; tries < repeats && !isOver(); tries += 1) {
-    if ((await showAgain(smallest, shown === 0 ? patience : briefly)) !== undefined) shown += 1
+    if ((await showAgain(smallest, shown === 0 ? lagTimeout : shortLagTimeout)) !== undefined) shown += 1
   }
   if (shown === 0 && smallest.mayLag) return found
   return { ...smallest, isShrunk, ...(!isOver() && { repeats: { tries: repeats, shown } }) }

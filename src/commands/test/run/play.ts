@@ -1,70 +1,76 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { type Check, checksOf, type Exchange, mayLagIn, type Steps } from "../../../oracle/strict/core/exchange.ts"
-import { type Call, commandsOf, type StrictModel } from "../../../oracle/strict/core/feature.ts"
-import type { Fields } from "../../../oracle/strict/core/pattern.ts"
-import { protocolRules, surplusRules } from "../../../oracle/strict/core/protocol.ts"
-import type { Rule } from "../../../oracle/strict/core/rule.ts"
-import { allowedText, answerText, printable } from "../../../oracle/strict/core/text.ts"
-import type { SavedCase } from "../options.ts"
-import type { Line } from "../report.ts"
 import {
-  type Client,
-  Hindered,
-  NoAnswer,
-  NotOffered,
-  type Reply,
+  checkResponse,
+  type ExchangeSteps,
+  type ExpectationCheck,
+  mayLagIn,
+  type StrictExchange,
+} from "../../../oracle/strict/core/exchange.ts"
+import { type CommandCall, collectCommands, type StrictModel } from "../../../oracle/strict/core/feature.ts"
+import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
+import { protocolRules, surplusRules } from "../../../oracle/strict/core/protocol.ts"
+import type { StrictRule } from "../../../oracle/strict/core/rule.ts"
+import { formatAllowed, formatResponse, printable } from "../../../oracle/strict/core/text.ts"
+import type { SavedCase } from "../options.ts"
+import type { DivergenceLine } from "../report.ts"
+import {
+  BlockedError,
+  MissingResponseError,
+  NotOfferedError,
   retryBackoff,
-  type Server,
-  Stopped,
+  type TestedServer,
+  type TestResponse,
+  type TestRunClient,
+  TestStoppedError,
 } from "../server.ts"
 
 const answered = protocolRules["requests-are-answered"]
 
 /** A wrong response, and the requests that led to it. */
-export interface Finding {
+export interface RawDivergence {
   readonly id: string
-  readonly rule: Rule
-  readonly lines: readonly Line[]
+  readonly rule: StrictRule
+  readonly lines: readonly DivergenceLine[]
   readonly expected: string
   /** The calls up to the one that got the response. */
-  readonly calls: readonly Call[]
+  readonly calls: readonly CommandCall[]
   /** The model said that the response may lag, so it is wrong only if it stayed so for long enough. */
   readonly mayLag: boolean
   readonly without?: readonly string[] | undefined
   /** For a request without a response: the rule that the response would have been compared with first. */
-  readonly unchecked?: Rule | undefined
+  readonly unchecked?: StrictRule | undefined
 }
 
-export interface Watcher {
+export interface TestRunListener {
   /** Milliseconds for which a read that may lag is sent again while it breaks the rule with this name. */
-  patience(rule: string): number
-  isOver(findings: readonly Finding[]): boolean
+  lagTimeout(rule: string): number
+  isOver(findings: readonly RawDivergence[]): boolean
   onRequest?(): void
-  onCheck?(rule: Rule, isKept: boolean): void
+  onCheck?(rule: StrictRule, isKept: boolean): void
   /** `via` is an API with its version. */
   onMessage?(via: string, isAnswered: boolean): void
   /** These rules could not be checked. */
-  onHindrance?(hindrance: Hindered, rules: readonly Rule[]): void
+  onBlocked?(blocker: BlockedError, rules: readonly StrictRule[]): void
   /** A call has sent requests. */
-  onCall?(call: Call, endedRun: boolean): void
+  onCall?(call: CommandCall, endedRun: boolean): void
 }
 
-export type Case = Omit<SavedCase, "id">
+export type CallSequence = Omit<SavedCase, "id">
 
-export interface Target {
+export interface TestTarget {
   readonly model: StrictModel
-  readonly server: Server
+  readonly server: TestedServer
 }
 
 /** Runs some calls against a server, on topics or nodes of their own, and returns the first finding of each id. */
-export async function play(
-  { model, server }: Target,
-  { calls, without = [] }: Case,
-  watcher: Watcher,
-): Promise<Finding[]> {
+export async function runCase(
+  { model, server }: TestTarget,
+  { calls, without = [] }: CallSequence,
+  watcher: TestRunListener,
+): Promise<RawDivergence[]> {
   const client = server.newClient(() => watcher.isOver([]), without)
   try {
-    const findings = await new Run(client, watcher).all(model, server.offer, calls)
+    const findings = await new CaseRunner(client, watcher).all(model, server.offer, calls)
     return without.length === 0 ? findings : findings.map((finding) => ({ ...finding, without }))
   } finally {
     await client.close()
@@ -72,22 +78,22 @@ export async function play(
 }
 
 /** Sends the requests of some calls through one client, and checks each response. */
-export class Run {
-  readonly #client: Client
-  readonly #watcher: Watcher
-  readonly #findings: Finding[] = []
-  readonly #calls: Call[] = []
-  #lines: Line[] = []
+export class CaseRunner {
+  readonly #client: TestRunClient
+  readonly #watcher: TestRunListener
+  readonly #findings: RawDivergence[] = []
+  readonly #calls: CommandCall[] = []
+  #lines: DivergenceLine[] = []
   /** The state of the server is unknown. */
-  #isSpoiled = false
+  #isStateUnknown = false
 
-  constructor(client: Client, watcher: Watcher) {
+  constructor(client: TestRunClient, watcher: TestRunListener) {
     this.#client = client
     this.#watcher = watcher
   }
 
-  async all(model: StrictModel, offer: unknown, calls: Iterable<Call>): Promise<Finding[]> {
-    const commands = commandsOf(model.features)
+  async all(model: StrictModel, offer: unknown, calls: Iterable<CommandCall>): Promise<RawDivergence[]> {
+    const commands = collectCommands(model.features)
     const state = await this.#follow(model.begin(offer), 0)
     // Every run begins the same way, so a report leaves that out.
     this.#lines = []
@@ -97,17 +103,17 @@ export class Run {
       this.#calls.push(call)
       const steps = commands.get(call.command)?.play(state, call)
       if (steps !== undefined) await this.#follow(steps, call.age)
-      if (this.#lines.length > before || this.#isSpoiled) this.#watcher.onCall?.(call, this.#isSpoiled)
+      if (this.#lines.length > before || this.#isStateUnknown) this.#watcher.onCall?.(call, this.#isStateUnknown)
     }
     return this.#findings
   }
 
   #isOver(): boolean {
-    return this.#isSpoiled || this.#watcher.isOver(this.#findings)
+    return this.#isStateUnknown || this.#watcher.isOver(this.#findings)
   }
 
   /** Undefined if the steps did not come to their end. */
-  async #follow<Result>(steps: Steps<Result>, age: number): Promise<Result | undefined> {
+  async #follow<Result>(steps: ExchangeSteps<Result>, age: number): Promise<Result | undefined> {
     let next = steps.next()
     while (next.done !== true) {
       const answer = await this.#exchange(next.value, age)
@@ -117,13 +123,13 @@ export class Run {
     return next.value
   }
 
-  async #exchange(exchange: Exchange, age: number): Promise<Fields | undefined> {
+  async #exchange(exchange: StrictExchange, age: number): Promise<ExchangeFields | undefined> {
     try {
       const { answer, via, checks, surplus = [] } = await this.#settled(exchange, age)
-      if (this.#isExcused(exchange, answer, checks)) return undefined
-      const lineAbout = (check?: Check): Line => ({
+      if (this.#isExempt(exchange, answer, checks)) return undefined
+      const lineAbout = (check?: ExpectationCheck): DivergenceLine => ({
         request: printable(exchange.says),
-        answer: answerText(exchange, answer, check?.expectation),
+        answer: formatResponse(exchange, answer, check?.expectation),
         via,
       })
       this.#watcher.onCheck?.(answered, true)
@@ -134,56 +140,60 @@ export class Run {
         if (!check.isKept)
           this.#find(lineAbout(check), {
             rule,
-            expected: allowedText(check.expectation),
+            expected: formatAllowed(check.expectation),
             mayLag: mayLagIn(exchange, rule),
           })
       }
       this.#lines.push(lineAbout())
-      this.#isSpoiled = exchange.writes === true && checks[0]?.isKept === false
+      this.#isStateUnknown = exchange.writes === true && checks[0]?.isKept === false
       return answer
     } catch (error) {
-      if (error instanceof NoAnswer) this.#unanswered(exchange, error)
-      else if (error instanceof Hindered)
-        this.#hindered(
+      if (error instanceof MissingResponseError) this.#unanswered(exchange, error)
+      else if (error instanceof BlockedError)
+        this.#blocked(
           error,
           exchange.expect.map(([rule]) => rule),
         )
-      else if (!(error instanceof NotOffered || error instanceof Stopped)) throw error
+      else if (!(error instanceof NotOfferedError || error instanceof TestStoppedError)) throw error
       return undefined
     }
   }
 
   /** Sends a request, and again while its response may still become right. */
-  async #settled(exchange: Exchange, age: number): Promise<Reply & { readonly checks: readonly Check[] }> {
+  async #settled(
+    exchange: StrictExchange,
+    age: number,
+  ): Promise<TestResponse & { readonly checks: readonly ExpectationCheck[] }> {
     const start = performance.now()
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
       this.#watcher.onRequest?.()
       const waited = performance.now() - start
       const sent = await this.#client.send(exchange.f, exchange.request, age)
-      const checks = checksOf(exchange, sent.answer)
-      const mayHeal = ({ isKept, expectation: [rule] }: Check): boolean =>
-        !isKept && mayLagIn(exchange, rule) && waited < this.#watcher.patience(rule.name)
+      const checks = checkResponse(exchange, sent.answer)
+      const mayHeal = ({ isKept, expectation: [rule] }: ExpectationCheck): boolean =>
+        !isKept && mayLagIn(exchange, rule) && waited < this.#watcher.lagTimeout(rule.name)
       if (!checks.some(mayHeal)) return { ...sent, checks }
       // A response that had no time to become right is not judged.
-      if (this.#isOver()) throw new Stopped()
+      if (this.#isOver()) throw new TestStoppedError()
       await sleep(pause)
     }
   }
 
-  #isExcused(exchange: Exchange, answer: Fields, checks: readonly Check[]): boolean {
+  #isExempt(exchange: StrictExchange, answer: ExchangeFields, checks: readonly ExpectationCheck[]): boolean {
     const [rule] = checks.find(({ isKept }) => !isKept)?.expectation ?? []
-    const excuse = rule && this.#client.excuse?.({ rule: rule.name, answer, mayLag: mayLagIn(exchange, rule) })
-    if (rule === undefined || excuse === undefined) return false
-    this.#hindered(excuse, [rule])
+    const exemption =
+      rule && this.#client.findExemption?.({ rule: rule.name, answer, mayLag: mayLagIn(exchange, rule) })
+    if (rule === undefined || exemption === undefined) return false
+    this.#blocked(exemption, [rule])
     return true
   }
 
-  #hindered(hindrance: Hindered, rules: readonly Rule[]): void {
-    this.#watcher.onHindrance?.(hindrance, rules)
-    this.#isSpoiled = !hindrance.isHarmless
+  #blocked(blocker: BlockedError, rules: readonly StrictRule[]): void {
+    this.#watcher.onBlocked?.(blocker, rules)
+    this.#isStateUnknown = !blocker.isHarmless
   }
 
-  #checkEnd({ request }: Line, via: string, bytes: number): void {
+  #checkEnd({ request }: DivergenceLine, via: string, bytes: number): void {
     const rule = surplusRules["answers-end-with-their-last-field"]
     this.#watcher.onMessage?.(via, true)
     this.#watcher.onCheck?.(rule, bytes === 0)
@@ -191,9 +201,9 @@ export class Run {
       this.#find({ request, via, answer: `bytes after the last field: ${bytes}` }, { rule, expected: "none" })
   }
 
-  #unanswered({ f, says, expect: [first] }: Exchange, { message, via }: NoAnswer): void {
+  #unanswered({ f, says, expect: [first] }: StrictExchange, { message, via }: MissingResponseError): void {
     const line = { request: printable(says), answer: printable(message) }
-    const expected = first === undefined ? "a response" : allowedText(first)
+    const expected = first === undefined ? "a response" : formatAllowed(first)
     this.#watcher.onCheck?.(answered, false)
     if (via !== undefined) this.#watcher.onMessage?.(via, false)
     this.#find(line, {
@@ -203,10 +213,10 @@ export class Run {
       unchecked: first?.[0],
     })
     this.#lines.push(line)
-    this.#isSpoiled = true
+    this.#isStateUnknown = true
   }
 
-  #find(last: Line, what: Pick<Finding, "rule" | "expected"> & Partial<Finding>): void {
+  #find(last: DivergenceLine, what: Pick<RawDivergence, "rule" | "expected"> & Partial<RawDivergence>): void {
     const found = { id: what.rule.name, mayLag: false, ...what, lines: [...this.#lines, last], calls: [...this.#calls] }
     if (!this.#findings.some(({ id }) => id === found.id)) this.#findings.push(found)
   }

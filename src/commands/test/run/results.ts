@@ -1,17 +1,17 @@
-import type { Feature } from "../../../oracle/strict/core/feature.ts"
+import type { StrictFeature } from "../../../oracle/strict/core/feature.ts"
 import { formatCount } from "../../../support/text.ts"
 import type { Divergence, FeatureResult, RuleResult, TestReport } from "../report.ts"
-import type { Server } from "../server.ts"
-import type { Campaign } from "./campaign.ts"
-import type { Hindrance } from "./tally.ts"
+import type { TestedServer } from "../server.ts"
+import type { TestCampaign } from "./campaign.ts"
+import type { BlockedRequests } from "./tally.ts"
 
-type Row = Pick<Feature<unknown, unknown>, "name" | "rules" | "lacks">
+type Row = Pick<StrictFeature<unknown, unknown>, "name" | "rules" | "lacks">
 
 /** The rows of the report, and the divergences in their order. */
-export function resultsOf(
+export function createResults(
   rows: readonly Row[],
-  server: Pick<Server, "offer" | "bars">,
-  { tally, findings }: Campaign,
+  server: Pick<TestedServer, "offer" | "blockers">,
+  { tally, findings }: TestCampaign,
   known: readonly string[],
 ): Pick<TestReport, "features" | "divergences"> {
   const divergences = rows.flatMap(({ name: feature, rules }) =>
@@ -33,40 +33,44 @@ export function resultsOf(
     if ([...findings.values()].some(({ unchecked }) => unchecked !== undefined && unchecked.name in all))
       return { name, status: "diverges", reason: "a request got no response", rules }
     if (reason !== undefined) return { name, status: "not offered", reason, rules }
-    const obstacle = server.bars?.(name) ?? obstacleTo(rules, [...tally.hindrances.values()])
+    const obstacle = server.blockers?.(name) ?? findBlocker(rules, [...tally.blockers.values()])
     if (obstacle !== undefined) return { name, status: "not checked", reason: obstacle, rules }
-    return { name, status: weightiest(rules).some(({ checks }) => checks > 0) ? "passed" : "not checked", rules }
+    return {
+      name,
+      status: selectDecisiveRules(rules).some(({ checks }) => checks > 0) ? "passed" : "not checked",
+      rules,
+    }
   })
   return { features, divergences }
 }
 
 /** Conventions alone do not show that a feature works, unless it has nothing else. */
-function weightiest(rules: readonly RuleResult[]): readonly RuleResult[] {
+function selectDecisiveRules(rules: readonly RuleResult[]): readonly RuleResult[] {
   const guarantees = rules.filter(({ kind }) => kind === "guarantee")
   return guarantees.length > 0 ? guarantees : rules
 }
 
 /** The setting or ACL that leaves a guarantee unchecked, or that has ended the runs before they reached half of the guarantees. */
-function obstacleTo(all: readonly RuleResult[], hindrances: readonly Hindrance[]): string | undefined {
-  const rules = weightiest(all)
+function findBlocker(all: readonly RuleResult[], blockers: readonly BlockedRequests[]): string | undefined {
+  const rules = selectDecisiveRules(all)
   const isThin = 2 * rules.filter(({ checks }) => checks > 0).length < rules.length
-  return hindrances.find((one) =>
+  return blockers.find((one) =>
     rules.some(({ name, checks }) => one.rules.has(name) && (checks === 0 || one.isGuess || isThin)),
   )?.reason
 }
 
 /** What a reader must know about the runs. Saved cases run as they are, so a replay shrinks nothing. */
-export function notesOn(
-  { tally, findings, suspects, skipped, hindered }: Campaign,
+export function listNotes(
+  { tally, findings, suspects, skipped, blocked }: TestCampaign,
   isReplay: boolean,
 ): readonly string[] {
   const long = [...findings.values()].filter(({ isShrunk }) => !isReplay && isShrunk !== true).map(({ id }) => id)
   const open = [...new Set(suspects)].map((request) => `"${request}"`)
   return [
-    ...[...tally.hindrances.values()].map(
+    ...[...tally.blockers.values()].map(
       ({ requests, reason }) => `Skipped ${formatCount(requests, "request")}: ${reason}`,
     ),
-    hindered.size > 0 && `So these cases did not run in full: ${[...hindered].join(", ")}`,
+    blocked.size > 0 && `So these cases did not run in full: ${[...blocked].join(", ")}`,
     skipped.length > 0 && `Not run, because the server does not offer a feature that they need: ${skipped.join(", ")}`,
     tally.deadVersions.length > 0 &&
       `Later runs avoided versions that got no response: ${tally.deadVersions.join(", ")}`,
@@ -77,7 +81,7 @@ export function notesOn(
   ].filter((note) => note !== false)
 }
 
-export function verdictOf(
+export function decideVerdict(
   { features, divergences, stoppedBy }: Pick<TestReport, "features" | "divergences" | "stoppedBy">,
   wanted: readonly string[],
   isUndecided = false,

@@ -1,21 +1,21 @@
-import { callsOf } from "../../../oracle/strict/core/cases.ts"
-import type { Call, Generated } from "../../../oracle/strict/core/feature.ts"
+import { callArbitrary } from "../../../oracle/strict/core/cases.ts"
+import type { CommandCall, CommandGenerator } from "../../../oracle/strict/core/feature.ts"
 
-type Commands = ReadonlyMap<string, Generated>
+type Commands = ReadonlyMap<string, CommandGenerator>
 
 /** Runs some calls. If they show the finding, it returns those up to the wrong response. */
-export type Attempt = (calls: readonly Call[]) => Promise<readonly Call[] | undefined>
+export type ShrinkAttempt = (calls: readonly CommandCall[]) => Promise<readonly CommandCall[] | undefined>
 
 /** Drops calls, many at once first. Then fast-check makes the arguments of the rest small. Both continue while either gains. */
 export async function shrink(
-  start: readonly Call[],
+  start: readonly CommandCall[],
   commands: Commands,
-  attempt: Attempt,
+  attempt: ShrinkAttempt,
   isOver: () => boolean,
 ): Promise<void> {
   let best = start
   const tried = new Set([JSON.stringify(start)])
-  const improves = async (calls: readonly Call[]): Promise<boolean> => {
+  const improves = async (calls: readonly CommandCall[]): Promise<boolean> => {
     const key = JSON.stringify(calls)
     if (tried.has(key) || isOver()) return false
     tried.add(key)
@@ -32,8 +32,9 @@ export async function shrink(
     const call = best[at]
     const command = call && commands.get(call.command)
     if (call === undefined || command === undefined) return false
-    for (const { value } of callsOf(call.command, command).shrink(call, undefined))
-      if ((await improves(inAll(best, call, value, commands))) || (await improves(best.with(at, value)))) return true
+    for (const { value } of callArbitrary(call.command, command).shrink(call, undefined))
+      if ((await improves(applyToAll(best, call, value, commands))) || (await improves(best.with(at, value))))
+        return true
     return false
   }
   for (let before: typeof best | undefined; before !== best; ) {
@@ -45,12 +46,17 @@ export async function shrink(
 }
 
 /** Makes the change of one call in all that had the same argument. Calls about one partition or group must move together. */
-function inAll(calls: readonly Call[], before: Call, after: Call, commands: Commands): readonly Call[] {
+function applyToAll(
+  calls: readonly CommandCall[],
+  before: CommandCall,
+  after: CommandCall,
+  commands: Commands,
+): readonly CommandCall[] {
   const changed = Object.entries(after).filter(([name, value]) => before[name] !== value)
   return calls.map((call) => {
     const shared = changed.filter(([name]) => call[name] === before[name])
-    const next: Call = { ...call, ...Object.fromEntries(shared) }
+    const next: CommandCall = { ...call, ...Object.fromEntries(shared) }
     const command = commands.get(call.command)
-    return command !== undefined && callsOf(call.command, command).canShrinkWithoutContext(next) ? next : call
+    return command !== undefined && callArbitrary(call.command, command).canShrinkWithoutContext(next) ? next : call
   })
 }

@@ -1,8 +1,8 @@
-import type { Call } from "../../../oracle/strict/core/feature.ts"
-import type { Rule } from "../../../oracle/strict/core/rule.ts"
+import type { CommandCall } from "../../../oracle/strict/core/feature.ts"
+import type { StrictRule } from "../../../oracle/strict/core/rule.ts"
 import { cached } from "../../../support/collections.ts"
 import type { RuleResult } from "../report.ts"
-import type { Hindered } from "../server.ts"
+import type { BlockedError } from "../server.ts"
 
 /** How many failures it takes before later runs avoid an API version or a command. One alone could be chance. */
 const failuresToAvoid = { version: 3, command: 5 }
@@ -18,7 +18,7 @@ function count(counts: Map<string, Count>, name: string, isBad: boolean): void {
 }
 
 /** How often a setting or an ACL blocked a request, and which rules went unchecked. */
-export interface Hindrance {
+export interface BlockedRequests {
   readonly reason: string
   readonly isGuess: boolean
   readonly rules: Set<string>
@@ -26,10 +26,10 @@ export interface Hindrance {
 }
 
 /** Counts what the runs of a test have really done. */
-export class Tally {
+export class TestStatistics {
   runs = 0
   requests = 0
-  readonly hindrances = new Map<string, Hindrance>()
+  readonly blockers = new Map<string, BlockedRequests>()
   readonly #rules = new Map<string, Count>()
   readonly #messages = new Map<string, Count>()
   readonly #commands = new Map<string, Count>()
@@ -38,21 +38,21 @@ export class Tally {
     count(this.#messages, via, !isAnswered)
   }
 
-  check({ name }: Rule, isKept: boolean): void {
+  check({ name }: StrictRule, isKept: boolean): void {
     count(this.#rules, name, !isKept)
   }
 
-  call({ command }: Call, endedRun: boolean): void {
+  call({ command }: CommandCall, endedRun: boolean): void {
     count(this.#commands, command, endedRun)
   }
 
-  hinder({ message: reason, isGuess }: Hindered, rules: readonly Rule[]): void {
-    const known = cached(this.hindrances, reason, () => ({ reason, isGuess, rules: new Set<string>(), requests: 0 }))
+  countBlocked({ message: reason, isGuess }: BlockedError, rules: readonly StrictRule[]): void {
+    const known = cached(this.blockers, reason, () => ({ reason, isGuess, rules: new Set<string>(), requests: 0 }))
     known.requests += 1
     for (const { name } of rules) known.rules.add(name)
   }
 
-  resultOf(rule: Rule): RuleResult {
+  resultOf(rule: StrictRule): RuleResult {
     const { all = 0, bad = 0 } = this.#rules.get(rule.name) ?? {}
     return { ...rule, checks: all, failures: bad }
   }

@@ -1,13 +1,13 @@
 import { printable } from "../../../oracle/strict/core/text.ts"
-import type { Offer } from "../../../oracle/strict/zookeeper/state.ts"
+import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { addressText } from "../../../wire/url.ts"
 import { type Request, requests } from "../../../wire/zookeeper/requests.ts"
 import { ownPrefix } from "../options.ts"
-import { type Dialer, hangUp } from "./dialer.ts"
-import type { Roots } from "./roots.ts"
-import { lawfulCauses, sessionKindOf } from "./terms.ts"
+import { closeSession, type EnsembleDialer } from "./dialer.ts"
+import type { TestRootNodes } from "./roots.ts"
+import { configuredCauses, probeSessionKind } from "./terms.ts"
 
 /** The nodes that ZooKeeper and ClickHouse Keeper make for themselves. */
 const systemNodes = ["zookeeper", "keeper"]
@@ -15,11 +15,15 @@ const systemNodes = ["zookeeper", "keeper"]
 const named = 3
 
 /** Makes sure that every server responds and that the test may write, and finds out which requests are offered. */
-export async function firstContact(dialer: Dialer, roots: Roots, chroot: string): Promise<Offer> {
-  await Promise.all(dialer.addresses.map((_, server) => knock(dialer, server)))
+export async function discoverEnsemble(
+  dialer: EnsembleDialer,
+  roots: TestRootNodes,
+  chroot: string,
+): Promise<ZooKeeperCapabilities> {
+  await Promise.all(dialer.addresses.map((_, server) => checkReachable(dialer, server)))
   try {
     await refuseShared(roots, chroot || "/", dialer.reach.allowShared)
-    return await findOffer(dialer, roots)
+    return await probeCapabilities(dialer, roots)
   } catch (error) {
     const leftovers = await roots.close()
     if (!(error instanceof Trouble)) throw error
@@ -31,16 +35,16 @@ export async function firstContact(dialer: Dialer, roots: Roots, chroot: string)
   }
 }
 
-async function knock(dialer: Dialer, server: number): Promise<void> {
-  const greeted = await dialer.newSession(server).catch(asTrouble)
-  if (!(greeted instanceof Trouble)) return hangUp(greeted.connection)
+async function checkReachable(dialer: EnsembleDialer, server: number): Promise<void> {
+  const connected = await dialer.newSession(server).catch(asTrouble)
+  if (!(connected instanceof Trouble)) return closeSession(connected.connection)
   const address = dialer.addresses.map(addressText)[server]
-  throw new QuorateError("UNREACHABLE", `cannot open a session at ${address}: ${printable(greeted.message)}`)
+  throw new QuorateError("UNREACHABLE", `cannot open a session at ${address}: ${printable(connected.message)}`)
 }
 
-async function refuseShared(roots: Roots, path: string, allowShared: boolean): Promise<void> {
+async function refuseShared(roots: TestRootNodes, path: string, allowShared: boolean): Promise<void> {
   const first = await roots.call({ f: "sync", path })
-  if (first.error === "SessionClosedRequireAuth") throw new Trouble("denied", `${lawfulCauses.get(first.error)}`)
+  if (first.error === "SessionClosedRequireAuth") throw new Trouble("denied", `${configuredCauses.get(first.error)}`)
   const { error, children = [] } = await roots.call({ f: "children", path })
   if (error === "NoNode" && path !== "/")
     throw new QuorateError("USAGE", `the node ${path} of the URL does not exist. Create it first`)
@@ -60,18 +64,18 @@ async function refuseShared(roots: Roots, path: string, allowShared: boolean): P
 }
 
 /** ZooKeeper cannot list its requests, and a server may close the connection at one that it lacks. So each gets a session. */
-async function findOffer(dialer: Dialer, roots: Roots): Promise<Offer> {
+async function probeCapabilities(dialer: EnsembleDialer, roots: TestRootNodes): Promise<ZooKeeperCapabilities> {
   const path = roots.newName()
   const { error } = await roots.create(path)
   if (error !== undefined)
     throw new QuorateError(
       "USAGE",
-      `the server refuses to create the node ${path}: ${[error, lawfulCauses.get(error)].filter(Boolean).join(", because ")}`,
+      `the server refuses to create the node ${path}: ${[error, configuredCauses.get(error)].filter(Boolean).join(", because ")}`,
     )
   const isOffered = async (request: Request, isWatch = false): Promise<boolean> => {
     const { connection } = await dialer.newSession(0)
     const reply = await connection.send(request).catch(asTrouble)
-    await hangUp(connection)
+    await closeSession(connection)
     // A response that cannot be read is a finding of the runs.
     if (reply instanceof Trouble) return reply.kind === "garbled"
     // WatchManagerOptimized has no persistent watches, and throws.
@@ -85,7 +89,7 @@ async function findOffer(dialer: Dialer, roots: Roots): Promise<Offer> {
     isOffered(requests.setWatches(0, { data: [], exists: [`${path}/b`], children: [] })),
     isOffered(requests.addWatch(`${path}/b`, false), true),
   ])
-  dialer.sessions = await sessionKindOf(dialer, path)
+  dialer.sessions = await probeSessionKind(dialer, path)
   await roots.remove(path)
   return { servers: dialer.addresses.length, create2, getChildren2, setWatches, addWatch }
 }

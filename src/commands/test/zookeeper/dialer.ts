@@ -3,44 +3,44 @@ import type { Address } from "../../../wire/dial.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { Connection, type Listener, newTicket, type Ticket } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
-import type { Reach } from "../server.ts"
+import type { TestConnectOptions } from "../server.ts"
 import { retryBackoff } from "../server.ts"
-import { Turns } from "../turns.ts"
+import { RunLimiter } from "../turns.ts"
 import type { SessionKind } from "./terms.ts"
 
 /** Milliseconds. A server may shorten it. */
 const sessionTimeout = 30_000
 
 /** A run has up to four connections, and by default ZooKeeper takes 60 from one host (`maxClientCnxns`). */
-const mostRuns = 12
+const maxRuns = 12
 
-export interface Greeted {
+export interface SessionConnection {
   readonly connection: Connection
   readonly ticket: Ticket
 }
 
 /** Connects to the addresses of the URL, and to no other. Its methods throw `Trouble`. */
-export class Dialer {
+export class EnsembleDialer {
   readonly addresses: readonly Address[]
-  readonly reach: Reach
-  readonly turns = new Turns(mostRuns)
+  readonly reach: TestConnectOptions
+  readonly limiter = new RunLimiter(maxRuns)
   sessions: SessionKind = "global"
   hasOptimizedWatches = false
   /** A server has closed a connection that asked for a new session. */
-  isCrowded = false
+  isConnectionLimited = false
 
-  constructor(addresses: readonly Address[], reach: Reach) {
+  constructor(addresses: readonly Address[], reach: TestConnectOptions) {
     this.addresses = addresses
     this.reach = reach
   }
 
   /** Connects, and sends one handshake. */
-  async greet(
+  async handshake(
     server: number,
     ticket = newTicket(sessionTimeout),
     lastZxid = 0,
     listener: Listener = {},
-  ): Promise<Greeted | "expired"> {
+  ): Promise<SessionConnection | "expired"> {
     const { timeout, access } = this.reach
     const connection = await Connection.open(this.addresses[server] as Address, { timeout, tls: access.tls }, listener)
     const granted = await connection.handshake(ticket, lastZxid)
@@ -48,27 +48,29 @@ export class Dialer {
   }
 
   /** A healthy server closes the connection while it is behind the session, or has too many connections. So this tries again. */
-  async insist(...greeting: Parameters<Dialer["greet"]>): Promise<Greeted | "expired"> {
+  async handshakeWithRetry(
+    ...greeting: Parameters<EnsembleDialer["handshake"]>
+  ): Promise<SessionConnection | "expired"> {
     const end = performance.now() + this.reach.timeout / 2
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
-      const greeted = await this.greet(...greeting).catch(asTrouble)
-      if (!(greeted instanceof Trouble)) return greeted
-      if (greeted.kind !== "closedByServer" || performance.now() > end) throw greeted
-      this.isCrowded ||= greeting[1] === undefined
-      if (this.isCrowded) this.turns.halve()
+      const connected = await this.handshake(...greeting).catch(asTrouble)
+      if (!(connected instanceof Trouble)) return connected
+      if (connected.kind !== "closedByServer" || performance.now() > end) throw connected
+      this.isConnectionLimited ||= greeting[1] === undefined
+      if (this.isConnectionLimited) this.limiter.halve()
       await sleep(pause)
     }
   }
 
-  async newSession(server: number, listener?: Listener): Promise<Greeted> {
-    const greeted = await this.insist(server, undefined, 0, listener)
-    if (greeted === "expired") throw new Trouble("garbled", "the server reported a new session as expired")
-    return greeted
+  async newSession(server: number, listener?: Listener): Promise<SessionConnection> {
+    const connected = await this.handshakeWithRetry(server, undefined, 0, listener)
+    if (connected === "expired") throw new Trouble("garbled", "the server reported a new session as expired")
+    return connected
   }
 }
 
 /** Closes a session and its connection. Never throws. */
-export async function hangUp(connection: Connection): Promise<void> {
+export async function closeSession(connection: Connection): Promise<void> {
   await connection.send(requests.close).catch(asTrouble)
   connection.close()
 }

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest"
 import type { Flaw } from "../../../../test/fake-zookeeper/flaws.ts"
 import { type FakeZooKeeper, startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { isThorough } from "../../../../test/thorough.ts"
-import type { Call } from "../../../oracle/strict/core/feature.ts"
+import type { CommandCall } from "../../../oracle/strict/core/feature.ts"
 import type { TestOptions } from "../options.ts"
 import { testServer } from "../test-server.ts"
 
@@ -12,7 +12,7 @@ async function start(flaw?: Flaw, nodes?: readonly string[]): Promise<FakeZooKee
   return fake
 }
 
-const replaying = (call: Omit<Call, "age">, count = 1): TestOptions => ({
+const replaying = (call: Omit<CommandCall, "age">, count = 1): TestOptions => ({
   replay: Array(count).fill({ id: "a case", calls: [{ age: 0, client: 0, place: 0, ...call }] }),
 })
 

@@ -1,34 +1,34 @@
-import type { Offer } from "../../../oracle/strict/zookeeper/state.ts"
+import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import type { Address } from "../../../wire/dial.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import type { Assignment, Workload } from "../concurrent/workload.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "../concurrent/workload.ts"
 import { ZooKeeperWorkload } from "../concurrent/zookeeper/index.ts"
 import type { VersionUse } from "../report.ts"
-import type { Client, Reach, Server } from "../server.ts"
-import { firstContact } from "./contact.ts"
-import { Dialer } from "./dialer.ts"
-import { Roots } from "./roots.ts"
-import { RunClient } from "./run-client.ts"
-import { crowded, staysLocal } from "./terms.ts"
+import type { TestConnectOptions, TestedServer, TestRunClient } from "../server.ts"
+import { discoverEnsemble } from "./contact.ts"
+import { EnsembleDialer } from "./dialer.ts"
+import { TestRootNodes } from "./roots.ts"
+import { ZooKeeperRunClient } from "./run-client.ts"
+import { connectionLimitReason, staysLocal } from "./terms.ts"
 
 export async function connectToZooKeeper(
   addresses: readonly Address[],
-  reach: Reach,
+  reach: TestConnectOptions,
   chroot: string,
-): Promise<Server<Offer>> {
-  const dialer = new Dialer(addresses, reach)
-  const roots = new Roots(dialer, chroot)
-  return new Ensemble(dialer, roots, await firstContact(dialer, roots, chroot))
+): Promise<TestedServer<ZooKeeperCapabilities>> {
+  const dialer = new EnsembleDialer(addresses, reach)
+  const roots = new TestRootNodes(dialer, chroot)
+  return new Ensemble(dialer, roots, await discoverEnsemble(dialer, roots, chroot))
 }
 
 /** The servers of a URL. */
-class Ensemble implements Server<Offer> {
-  readonly #dialer: Dialer
-  readonly #roots: Roots
-  readonly offer: Offer
+class Ensemble implements TestedServer<ZooKeeperCapabilities> {
+  readonly #dialer: EnsembleDialer
+  readonly #roots: TestRootNodes
+  readonly offer: ZooKeeperCapabilities
   readonly #used = new Set<string>()
 
-  constructor(dialer: Dialer, roots: Roots, offer: Offer) {
+  constructor(dialer: EnsembleDialer, roots: TestRootNodes, offer: ZooKeeperCapabilities) {
     this.#dialer = dialer
     this.#roots = roots
     this.offer = offer
@@ -38,11 +38,14 @@ class Ensemble implements Server<Offer> {
     return this.offer.servers === 1 ? "1 server" : `${this.offer.servers} servers`
   }
 
-  newClient(isOver: () => boolean): Client {
-    return this.#dialer.turns.queue(() => new RunClient(this.#dialer, this.#roots, this.offer, this.#used), isOver)
+  newClient(isOver: () => boolean): TestRunClient {
+    return this.#dialer.limiter.queue(
+      () => new ZooKeeperRunClient(this.#dialer, this.#roots, this.offer, this.#used),
+      isOver,
+    )
   }
 
-  bars(feature: string): string | undefined {
+  blockers(feature: string): string | undefined {
     if (feature === "concurrency" && this.#dialer.sessions !== "global")
       return "the history checker does not support localSessionsEnabled"
     const needsGlobal = ["ephemeral", "sessions", "resumed-watches"].includes(feature)
@@ -50,14 +53,14 @@ class Ensemble implements Server<Offer> {
   }
 
   notes(): readonly string[] {
-    const { isCrowded, sessions } = this.#dialer
+    const { isConnectionLimited, sessions } = this.#dialer
     return [
-      isCrowded && `The test reduced its parallel runs, because ${crowded}`,
+      isConnectionLimited && `The test reduced its parallel runs, because ${connectionLimitReason}`,
       sessions === "upgradable" && "The servers have localSessionsEnabled. The runs made their sessions global first.",
     ].filter((note) => note !== false)
   }
 
-  together(assignment: Assignment): Workload {
+  createWorkload(assignment: WorkloadContext): ConcurrentWorkload {
     const { addresses, reach } = this.#dialer
     const root = this.#roots.claim(this.#roots.newName())
     const { create2, getChildren2 } = this.offer

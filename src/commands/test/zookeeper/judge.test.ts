@@ -2,14 +2,14 @@ import { expect, test } from "vitest"
 import { imaginedHistory } from "../../../../test/generated/imagined-zookeeper.ts"
 import { isThorough } from "../../../../test/thorough.ts"
 import { historyOf, judgeHistory } from "../../../index.ts"
-import { commandsOf } from "../../../oracle/strict/core/feature.ts"
-import type { Fields } from "../../../oracle/strict/core/pattern.ts"
+import { collectCommands } from "../../../oracle/strict/core/feature.ts"
+import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import { zooKeeperModel } from "../../../oracle/strict/zookeeper/index.ts"
 
 /** A history cannot show these. */
 const unknown = ["watchPersistently", "watchRecursively", "createBadPath"]
 
-const known = [...commandsOf(zooKeeperModel.features)].filter(([name]) => !unknown.includes(name))
+const known = [...collectCommands(zooKeeperModel.features)].filter(([name]) => !unknown.includes(name))
 
 const suites = [
   ...zooKeeperModel.features.map(({ name, commands, uses = [] }) => ({
@@ -19,7 +19,7 @@ const suites = [
   { name: "all features", commands: new Map(known) },
 ]
 
-const verdictOf = (lines: readonly Fields[]): string =>
+const verdictOf = (lines: readonly ExchangeFields[]): string =>
   judgeHistory(historyOf(JSON.parse(JSON.stringify(lines)))).verdict
 
 test.each(suites)("$name: the judge allows all that the strict model allows", ({ commands }) => {
@@ -27,14 +27,14 @@ test.each(suites)("$name: the judge allows all that the strict model allows", ({
     expect(verdictOf(imaginedHistory(commands, seed)), `seed ${seed}`).toBe("allowed")
 })
 
-test.each<[string, (line: Fields) => Fields | false]>([
+test.each<[string, (line: ExchangeFields) => ExchangeFields | false]>([
   ["value", (line) => line.type === "ok" && typeof line.value === "string" && { ...line, value: "never written" }],
   ["version", (line) => line.stat !== undefined && { ...line, stat: { version: 99 } }],
   ["event", (line) => line.f === "watch" && { ...line, path: "/never-watched" }],
 ])("the judge refuses such a history with one wrong %s", (_, alter) => {
-  let lines: readonly Fields[] = []
+  let lines: readonly ExchangeFields[] = []
   for (let seed = 1; seed <= 50 && !lines.some(alter); seed += 1) lines = imaginedHistory(new Map(known), seed)
   const at = lines.findIndex(alter)
   expect(at).toBeGreaterThan(0)
-  expect(verdictOf(lines.with(at, alter(lines[at] as Fields) as Fields))).toBe("violated")
+  expect(verdictOf(lines.with(at, alter(lines[at] as ExchangeFields) as ExchangeFields))).toBe("violated")
 })

@@ -1,27 +1,27 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { without } from "../../../oracle/strict/zookeeper/events.ts"
-import type { Operations } from "../../../oracle/strict/zookeeper/operations.ts"
+import type { StrictZooKeeperOperations } from "../../../oracle/strict/zookeeper/operations.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import type { Listener, Ticket } from "../../../wire/zookeeper/connection.ts"
 import { type Reply, type Request, requests } from "../../../wire/zookeeper/requests.ts"
-import { type Dialer, type Greeted, hangUp } from "./dialer.ts"
-import { upgradeAt } from "./terms.ts"
-import { inRun } from "./translate.ts"
+import { closeSession, type EnsembleDialer, type SessionConnection } from "./dialer.ts"
+import { createUpgradeRequest } from "./terms.ts"
+import { toModelPath } from "./translate.ts"
 
 /** A strange server can send events without end. */
-const mostEvents = 500
+const maxEvents = 500
 
 /** The share of the time limit for which a session waits for a server that has already answered. */
 const afterAnswer = 1 / 20
 
 /** One session of a run, and all events that it has received. Its methods throw `Trouble`. */
-export class Line {
+export class TestSession {
   /** The last zxid that it saw on its previous connection. */
   zxidAtCut = 0
-  readonly #dialer: Dialer
+  readonly #dialer: EnsembleDialer
   readonly #root: string
   readonly #listener: Listener
-  #greeted: Greeted | undefined
+  #greeted: SessionConnection | undefined
   #server = 0
   #isClosed = false
   #cutAt = Number.POSITIVE_INFINITY
@@ -29,14 +29,14 @@ export class Line {
   #events: string[] = []
   #eventsBeforeAnswer = 0
 
-  constructor(dialer: Dialer, root: string) {
+  constructor(dialer: EnsembleDialer, root: string) {
     this.#dialer = dialer
     this.#root = root
     this.#listener = {
       onWatch: ({ event, path }) => {
         // The event None is about the connection.
-        if (event !== "None" && this.#events.length < mostEvents)
-          this.#events.push(`${event} ${inRun(root, path).slice(0, 100)}`)
+        if (event !== "None" && this.#events.length < maxEvents)
+          this.#events.push(`${event} ${toModelPath(root, path).slice(0, 100)}`)
       },
     }
   }
@@ -48,7 +48,7 @@ export class Line {
   async open(server: number): Promise<void> {
     this.#server = server
     this.#greeted = await this.#dialer.newSession(server, this.#listener)
-    if (this.#dialer.sessions === "upgradable") await this.send(upgradeAt(this.#root))
+    if (this.#dialer.sessions === "upgradable") await this.send(createUpgradeRequest(this.#root))
   }
 
   /** It was cut for so long that the server may have ended it. Its last ping was up to a sixth of the timeout before the cut. */
@@ -57,7 +57,7 @@ export class Line {
   }
 
   async send(request: Request): Promise<Reply> {
-    const reply = await (this.#greeted as Greeted).connection.send(request)
+    const reply = await (this.#greeted as SessionConnection).connection.send(request)
     this.#lastZxid = Math.max(this.#lastZxid, reply.zxid)
     this.#eventsBeforeAnswer = this.#events.length
     return reply
@@ -76,7 +76,10 @@ export class Line {
     }
   }
 
-  async events({ awaited, keep }: Operations["events"]["request"]): Promise<Operations["events"]["answer"]> {
+  async events({
+    awaited,
+    keep,
+  }: StrictZooKeeperOperations["events"]["request"]): Promise<StrictZooKeeperOperations["events"]["answer"]> {
     const notYet = without(awaited, this.#events.slice(0, this.#eventsBeforeAnswer))
     const isLate = this.#deadline()
     while (without(awaited, this.#events).length > 0 && !isLate()) await sleep(5)
@@ -94,14 +97,14 @@ export class Line {
     this.zxidAtCut = this.#lastZxid
   }
 
-  async resume(server: number): Promise<Greeted | "expired"> {
-    const greeted = await this.#dialer.insist(server, this.ticket, this.#lastZxid, this.#listener)
-    if (greeted !== "expired") {
+  async resume(server: number): Promise<SessionConnection | "expired"> {
+    const connected = await this.#dialer.handshakeWithRetry(server, this.ticket, this.#lastZxid, this.#listener)
+    if (connected !== "expired") {
       this.#server = server
-      this.#greeted = greeted
+      this.#greeted = connected
       this.#cutAt = Number.POSITIVE_INFINITY
     }
-    return greeted
+    return connected
   }
 
   async close(): Promise<Reply> {
@@ -113,8 +116,8 @@ export class Line {
   async end(): Promise<void> {
     if (this.#greeted === undefined || this.#isClosed) return
     const { connection, ticket } = this.#greeted
-    const last = connection.isOpen ? this.#greeted : await this.#dialer.greet(this.#server, ticket).catch(asTrouble)
-    if (last !== "expired" && !(last instanceof Trouble)) await hangUp(last.connection)
+    const last = connection.isOpen ? this.#greeted : await this.#dialer.handshake(this.#server, ticket).catch(asTrouble)
+    if (last !== "expired" && !(last instanceof Trouble)) await closeSession(last.connection)
   }
 
   #deadline(): () => boolean {

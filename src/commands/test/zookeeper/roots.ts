@@ -2,23 +2,23 @@ import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import type { Connection } from "../../../wire/zookeeper/connection.ts"
 import type { Operation } from "../../../wire/zookeeper/operations.ts"
 import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
-import { type Dialer, hangUp } from "./dialer.ts"
+import { closeSession, type EnsembleDialer } from "./dialer.ts"
 
 /** No run makes more nodes below its root. A strange server can list children without end. */
-const mostNodes = 20_000
+const maxNodes = 20_000
 
 /** A name that cannot lead out of its parent. */
 const isPlain = (name: string): boolean => name !== ".." && !name.includes("/") && name.length < 100
 
 /** The root nodes of a test. It creates and removes them in a session of its own. */
-export class Roots {
-  readonly #dialer: Dialer
+export class TestRootNodes {
+  readonly #dialer: EnsembleDialer
   readonly #prefix: string
   readonly #left = new Set<string>()
   #count = 0
   #connection: Promise<Connection | Trouble> | undefined
 
-  constructor(dialer: Dialer, chroot: string) {
+  constructor(dialer: EnsembleDialer, chroot: string) {
     this.#dialer = dialer
     this.#prefix = `${chroot}/${dialer.reach.prefix}`
   }
@@ -56,7 +56,7 @@ export class Roots {
   /** Removes a root and all below it, as far as it can. */
   async remove(root: string): Promise<void> {
     if (!this.#left.has(root)) return
-    const limit = { nodes: mostNodes, end: performance.now() + this.#dialer.reach.timeout }
+    const limit = { nodes: maxNodes, end: performance.now() + this.#dialer.reach.timeout }
     if ((await this.#removeTree(root, limit).catch(asTrouble)) === true) this.#left.delete(root)
   }
 
@@ -64,7 +64,7 @@ export class Roots {
   async close(): Promise<readonly string[]> {
     await Promise.all([...this.#left].map((root) => this.remove(root)))
     const connection = await this.#connection
-    if (connection !== undefined && !(connection instanceof Trouble)) await hangUp(connection)
+    if (connection !== undefined && !(connection instanceof Trouble)) await closeSession(connection)
     return [...this.#left]
   }
 
@@ -82,8 +82,8 @@ export class Roots {
 
   /** Takes the first server that answers. */
   async #connect(server = 0): Promise<Connection | Trouble> {
-    const greeted = await this.#dialer.newSession(server).catch(asTrouble)
-    if (!(greeted instanceof Trouble)) return greeted.connection
-    return server + 1 < this.#dialer.addresses.length ? this.#connect(server + 1) : greeted
+    const connected = await this.#dialer.newSession(server).catch(asTrouble)
+    if (!(connected instanceof Trouble)) return connected.connection
+    return server + 1 < this.#dialer.addresses.length ? this.#connect(server + 1) : connected
   }
 }

@@ -1,38 +1,38 @@
-import type { Fields } from "../../../oracle/strict/core/pattern.ts"
-import type { Operation, Operations } from "../../../oracle/strict/zookeeper/operations.ts"
-import type { Offer } from "../../../oracle/strict/zookeeper/state.ts"
+import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
+import type { StrictTreeOperation, StrictZooKeeperOperations } from "../../../oracle/strict/zookeeper/operations.ts"
+import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { asTrouble, Trouble } from "../../../wire/trouble.ts"
 import { hex } from "../../../wire/zookeeper/answers.ts"
 import type { Ticket } from "../../../wire/zookeeper/connection.ts"
 import { type Forms, opcodeOf } from "../../../wire/zookeeper/operations.ts"
 import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
-import { type Breach, type Client, Hindered, NoAnswer } from "../server.ts"
-import { type Dialer, hangUp } from "./dialer.ts"
-import { Line } from "./line.ts"
-import type { Roots } from "./roots.ts"
-import { crowded, lawfulCauses, staysLocal } from "./terms.ts"
-import { onServer, saidIn, wireOperation } from "./translate.ts"
+import { BlockedError, MissingResponseError, type RuleViolation, type TestRunClient } from "../server.ts"
+import { closeSession, type EnsembleDialer } from "./dialer.ts"
+import { TestSession } from "./line.ts"
+import type { TestRootNodes } from "./roots.ts"
+import { configuredCauses, connectionLimitReason, staysLocal } from "./terms.ts"
+import { toModelResponse, toServerPath, toWireOperation } from "./translate.ts"
 
-type Other = Exclude<keyof Operations, Operation["f"]>
+type Other = Exclude<keyof StrictZooKeeperOperations, StrictTreeOperation["f"]>
 
-type Calls = { readonly [f in Other]: (request: Operations[f]["request"]) => Promise<Fields> }
+type Calls = { readonly [f in Other]: (request: StrictZooKeeperOperations[f]["request"]) => Promise<ExchangeFields> }
 
 /** In characters. ZooKeeper does not show its limits on the size of a request. */
 const smallRequest = 4096
 
 /** Turns the requests of the model into the protocol, below a root of its own. */
-export class RunClient implements Client {
-  readonly #dialer: Dialer
-  readonly #roots: Roots
-  readonly #offer: Offer
+export class ZooKeeperRunClient implements TestRunClient {
+  readonly #dialer: EnsembleDialer
+  readonly #roots: TestRootNodes
+  readonly #offer: ZooKeeperCapabilities
   readonly #root: string
   /** The opcodes that all runs have used. */
   readonly #used: Set<string>
-  readonly #lines = new Map<number, Line>()
+  readonly #lines = new Map<number, TestSession>()
   /** The zxid of the last write that succeeded. */
   #lastWrite = 0
 
-  constructor(dialer: Dialer, roots: Roots, offer: Offer, used: Set<string>) {
+  constructor(dialer: EnsembleDialer, roots: TestRootNodes, offer: ZooKeeperCapabilities, used: Set<string>) {
     this.#used = used
     this.#dialer = dialer
     this.#roots = roots
@@ -40,36 +40,36 @@ export class RunClient implements Client {
     this.#root = roots.newName()
   }
 
-  async send(f: string, request: Fields, age: number): ReturnType<Client["send"]> {
+  async send(f: string, request: ExchangeFields, age: number): ReturnType<TestRunClient["send"]> {
     try {
       const sent =
         "operation" in request
-          ? await this.#operate(request as Operations["get"]["request"], age)
+          ? await this.#operate(request as StrictZooKeeperOperations["get"]["request"], age)
           : { answer: await this.#calls[f as Other](request as never) }
-      const cause = lawfulCauses.get(sent.answer.error)
-      if (cause !== undefined) throw new Hindered(cause)
+      const cause = configuredCauses.get(sent.answer.error)
+      if (cause !== undefined) throw new BlockedError(cause)
       if (sent.via !== undefined) this.#used.add(sent.via)
       return sent
     } catch (error) {
       const { kind, message } = asTrouble(error)
       if (kind === "closedByServer" && JSON.stringify(request).length > smallRequest)
-        throw new Hindered(
+        throw new BlockedError(
           "a server closes the connection on a large request (see jute.maxbuffer and largeRequestMaxBytes)",
         )
-      const isTurnedAway = kind === "closedByServer" && this.#dialer.isCrowded && /^(connect|resume)/.test(f)
-      throw isTurnedAway ? new Hindered(crowded) : new NoAnswer(message)
+      const isTurnedAway = kind === "closedByServer" && this.#dialer.isConnectionLimited && /^(connect|resume)/.test(f)
+      throw isTurnedAway ? new BlockedError(connectionLimitReason) : new MissingResponseError(message)
     }
   }
 
-  excuse({ rule, answer }: Breach): Hindered | undefined {
+  findExemption({ rule, answer }: RuleViolation): BlockedError | undefined {
     // Neither another server nor the leader knows a local session.
     if (this.#dialer.sessions === "local" && (answer.error === "SessionExpired" || rule === "close-takes-a-zxid"))
-      return new Hindered(staysLocal)
+      return new BlockedError(staysLocal)
     const deletions = ((answer.events ?? []) as readonly string[]).filter((event) => event.startsWith("NodeDeleted"))
     if (rule === "watches-fire-once" && this.#dialer.hasOptimizedWatches && new Set(deletions).size < deletions.length)
-      return new Hindered("watchManagerName=WatchManagerOptimized reports a deletion to each kind of watch")
+      return new BlockedError("watchManagerName=WatchManagerOptimized reports a deletion to each kind of watch")
     const isLate = [...this.#lines.values()].some((line) => line.mayHaveExpired)
-    return isLate ? new Hindered("a session was disconnected for about its maxSessionTimeout") : undefined
+    return isLate ? new BlockedError("a session was disconnected for about its maxSessionTimeout") : undefined
   }
 
   async close(): Promise<void> {
@@ -80,7 +80,7 @@ export class RunClient implements Client {
   readonly #calls: Calls = {
     createRoot: async () => this.#written(await this.#roots.create(this.#root)),
     connect: async ({ session, server }) => {
-      const line = new Line(this.#dialer, this.#root)
+      const line = new TestSession(this.#dialer, this.#root)
       this.#lines.set(session, line)
       await line.open(server)
       return line.sync(this.#lastWrite)
@@ -99,20 +99,20 @@ export class RunClient implements Client {
     },
     resumeInVain: (request) => this.#resumeInVain(request),
     setWatches: ({ session, data, exists, children }) => {
-      const moved = (paths: readonly string[]): readonly string[] => paths.map((path) => onServer(this.#root, path))
+      const moved = (paths: readonly string[]): readonly string[] => paths.map((path) => toServerPath(this.#root, path))
       const line = this.#line(session)
       return line.send(
         requests.setWatches(line.zxidAtCut, { data: moved(data), exists: moved(exists), children: moved(children) }),
       )
     },
     addWatch: ({ session, path, isRecursive }) =>
-      this.#line(session).send(requests.addWatch(onServer(this.#root, path), isRecursive)),
+      this.#line(session).send(requests.addWatch(toServerPath(this.#root, path), isRecursive)),
     pipeline: (request) => this.#pipeline(request),
     events: (request) => this.#line(request.session).events(request),
   }
 
-  #line(session: number): Line {
-    return this.#lines.get(session) as Line
+  #line(session: number): TestSession {
+    return this.#lines.get(session) as TestSession
   }
 
   #written(reply: Reply): Reply {
@@ -121,7 +121,10 @@ export class RunClient implements Client {
   }
 
   /** Most calls use create and getChildren2. The usual clients never put a create2 into a multi. */
-  async #operate({ session, operation }: Operations["get"]["request"], age: number): ReturnType<Client["send"]> {
+  async #operate(
+    { session, operation }: StrictZooKeeperOperations["get"]["request"],
+    age: number,
+  ): ReturnType<TestRunClient["send"]> {
     const { f } = operation
     const isOdd = age % 2 === 1
     const forms: Forms = {
@@ -129,10 +132,10 @@ export class RunClient implements Client {
       getChildren2: this.#offer.getChildren2 && !isOdd,
     }
     const line = this.#line(session)
-    const sent = wireOperation(this.#root, operation)
+    const sent = toWireOperation(this.#root, operation)
     const reply = await (f === "sync" ? line.sync(this.#lastWrite) : line.send(requests.operation(sent, forms)))
     if (["create", "set", "delete", "multi"].includes(f)) this.#written(reply)
-    const answer = saidIn(this.#root, operation, reply, (id) => this.#ownerOf(id))
+    const answer = toModelResponse(this.#root, operation, reply, (id) => this.#ownerOf(id))
     return { answer, via: f === "create" || f === "children" ? opcodeOf(sent, forms) : undefined }
   }
 
@@ -141,9 +144,13 @@ export class RunClient implements Client {
     return [...this.#lines].find(([, { ticket }]) => hex(ticket?.id ?? 0) === id)?.[0] ?? id
   }
 
-  async #pipeline({ session, path: inRun, values }: Operations["pipeline"]["request"]): Promise<Fields> {
+  async #pipeline({
+    session,
+    path: toModelPath,
+    values,
+  }: StrictZooKeeperOperations["pipeline"]["request"]): Promise<ExchangeFields> {
     const line = this.#line(session)
-    const path = onServer(this.#root, inRun)
+    const path = toServerPath(this.#root, toModelPath)
     const operations = values.flatMap((value) => [{ f: "set", path, value } as const, { f: "get", path } as const])
     const replies = await Promise.all(operations.map((operation) => line.send(requests.operation(operation))))
     const { zxid } = this.#written(replies.at(-2) as Reply)
@@ -153,15 +160,19 @@ export class RunClient implements Client {
   }
 
   /** A server that closes the connection has refused too. */
-  async #resumeInVain({ session, server, hasPassword }: Operations["resumeInVain"]["request"]): Promise<Fields> {
+  async #resumeInVain({
+    session,
+    server,
+    hasPassword,
+  }: StrictZooKeeperOperations["resumeInVain"]["request"]): Promise<ExchangeFields> {
     const ticket = this.#line(session).ticket as Ticket
     const password = hasPassword ? ticket.password : Buffer.from(ticket.password.map((byte) => ~byte))
-    const greeted = await this.#dialer.greet(server, { ...ticket, password }).catch(asTrouble)
-    if (greeted === "expired") return { error: "SessionExpired" }
-    if (greeted instanceof Trouble && greeted.kind === "closedByServer" && !this.#dialer.isCrowded)
+    const connected = await this.#dialer.handshake(server, { ...ticket, password }).catch(asTrouble)
+    if (connected === "expired") return { error: "SessionExpired" }
+    if (connected instanceof Trouble && connected.kind === "closedByServer" && !this.#dialer.isConnectionLimited)
       return { error: "ConnectionLoss" }
-    if (greeted instanceof Trouble) throw greeted
-    await hangUp(greeted.connection)
-    return { sameSession: greeted.ticket.id === ticket.id }
+    if (connected instanceof Trouble) throw connected
+    await closeSession(connected.connection)
+    return { sameSession: connected.ticket.id === ticket.id }
   }
 }

@@ -1,13 +1,14 @@
 import { asTrouble } from "../../../wire/trouble.ts"
 import { type Request, requests } from "../../../wire/zookeeper/requests.ts"
-import { type Dialer, hangUp } from "./dialer.ts"
+import { closeSession, type EnsembleDialer } from "./dialer.ts"
 
 export const staysLocal = "localSessionsEnabled without localSessionsUpgradingEnabled keeps a session on its server"
 
-export const crowded = "a server closes new connections (see maxClientCnxns, maxCnxns and connectionMaxTokens)"
+export const connectionLimitReason =
+  "a server closes new connections (see maxClientCnxns, maxCnxns and connectionMaxTokens)"
 
 /** The errors that only a setting or a missing permission causes. */
-export const lawfulCauses: ReadonlyMap<unknown, string> = new Map([
+export const configuredCauses: ReadonlyMap<unknown, string> = new Map([
   ["NoAuth", "an ACL rejects this client. It needs create, delete and read on the node of the URL"],
   ["QuotaExceeded", "a hard quota on the node of the URL allows no more (enforceQuota)"],
   ["ThrottledOp", "the server dropped a request that had waited too long (throttledOpWaitTime)"],
@@ -22,11 +23,11 @@ export const lawfulCauses: ReadonlyMap<unknown, string> = new Map([
 export type SessionKind = "global" | "upgradable" | "local"
 
 /** Makes a session global, and changes nothing if the node exists. */
-export const upgradeAt = (path: string): Request =>
+export const createUpgradeRequest = (path: string): Request =>
   requests.operation({ f: "create", path, value: "", ephemeral: true })
 
 /** ZooKeeper does not tell. But only the end of a global session takes a zxid. `path` must exist. Throws `Trouble`. */
-export async function sessionKindOf(dialer: Dialer, path: string): Promise<SessionKind> {
+export async function probeSessionKind(dialer: EnsembleDialer, path: string): Promise<SessionKind> {
   const endAfter = async (request: Request) => {
     const { connection } = await dialer.newSession(0)
     try {
@@ -35,10 +36,10 @@ export async function sessionKindOf(dialer: Dialer, path: string): Promise<Sessi
     } catch (error) {
       return { error: asTrouble(error).kind, takesZxid: false }
     } finally {
-      await hangUp(connection)
+      await closeSession(connection)
     }
   }
-  const upgraded = await endAfter(upgradeAt(path))
+  const upgraded = await endAfter(createUpgradeRequest(path))
   if (upgraded.error === "EphemeralOnLocalSession") return "local"
   // Other clients take zxids too, so one try is not enough.
   for (let tries = 0; upgraded.takesZxid && tries < 5; tries += 1)

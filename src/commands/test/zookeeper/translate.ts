@@ -1,39 +1,39 @@
-import type { Fields } from "../../../oracle/strict/core/pattern.ts"
-import type { Operation } from "../../../oracle/strict/zookeeper/operations.ts"
+import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
+import type { StrictTreeOperation } from "../../../oracle/strict/zookeeper/operations.ts"
 import type { Result, Stat } from "../../../wire/zookeeper/answers.ts"
 import type { Operation as WireOperation } from "../../../wire/zookeeper/operations.ts"
 import type { Reply } from "../../../wire/zookeeper/requests.ts"
 
 /** The path on the server for a path of the model. */
-export const onServer = (root: string, path: string): string => (path === "/" ? root : `${root}${path}`)
+export const toServerPath = (root: string, path: string): string => (path === "/" ? root : `${root}${path}`)
 
 /** The path of the model for a path on the server. */
-export function inRun(root: string, path: string): string {
+export function toModelPath(root: string, path: string): string {
   return `${path}/`.startsWith(`${root}/`) ? path.slice(root.length) || "/" : `${path} (outside the run)`
 }
 
-export function wireOperation(root: string, operation: Operation): WireOperation {
+export function toWireOperation(root: string, operation: StrictTreeOperation): WireOperation {
   const moved =
     operation.f === "multi"
-      ? { operations: operation.operations.map((part) => wireOperation(root, part)) }
-      : { path: onServer(root, operation.path) }
+      ? { operations: operation.operations.map((part) => toWireOperation(root, part)) }
+      : { path: toServerPath(root, operation.path) }
   return { ...operation, ...moved } as WireOperation
 }
 
 /** A response with the fields of the model. `ownerOf` gives the number of a session. */
-export function saidIn(
+export function toModelResponse(
   root: string,
-  operation: Operation,
+  operation: StrictTreeOperation,
   reply: Reply,
   ownerOf: (id: string) => number | string,
-): Fields {
+): ExchangeFields {
   const { zxid, error, errors, results, value, isNull = false, exists, children, stat } = reply
   if (error !== undefined) return { error, ...(errors && { results: errors }) }
-  const created = (results ?? [reply]).flatMap(({ path }) => (path === undefined ? [] : [inRun(root, path)]))
+  const created = (results ?? [reply]).flatMap(({ path }) => (path === undefined ? [] : [toModelPath(root, path)]))
   return {
     zxid,
     ...(operation.f === "create" && { created }),
-    ...(results && { created, results: results.map(resultText) }),
+    ...(results && { created, results: results.map(formatResult) }),
     ...(value !== undefined && { value, isNull }),
     ...(exists !== undefined && { exists }),
     ...(children && { children: children.toSorted() }),
@@ -41,10 +41,10 @@ export function saidIn(
   }
 }
 
-const resultText = ({ path, version }: Result): string =>
+const formatResult = ({ path, version }: Result): string =>
   path === undefined && version !== undefined ? `version ${version}` : "ok"
 
-const statFields = (stat: Stat): Fields => ({
+const statFields = (stat: Stat): ExchangeFields => ({
   ...stat,
   czxid: Number(stat.czxid),
   mzxid: Number(stat.mzxid),

@@ -4,7 +4,7 @@ import { startFakeZooKeeper } from "../../../../test/fake-zookeeper/index.ts"
 import { isThorough, sample } from "../../../../test/thorough.ts"
 import { parseUrl } from "../../../wire/url.ts"
 import { models } from "../catalog.ts"
-import { Campaign } from "../run/campaign.ts"
+import { TestCampaign } from "../run/campaign.ts"
 import { testServer } from "../test-server.ts"
 import { connectToZooKeeper } from "./ensemble.ts"
 
@@ -34,8 +34,8 @@ test.each(sample(Object.entries(ruleBrokenBy), ([flaw]) => flaw))("a server that
   const server = await connectToZooKeeper(parseUrl(fake.url).addresses, reach, "")
   const features = model.features.filter((feature) => rule in feature.rules)
   const shouldStop = (): boolean => search.findings.has(rule)
-  const plan = { features, seed: 1, runs: 33, budget: Number.POSITIVE_INFINITY, patience: 0, parallel: 1, shouldStop }
-  const search: Campaign = new Campaign({ model, server }, plan)
+  const plan = { features, seed: 1, runs: 33, budget: Number.POSITIVE_INFINITY, lagTimeout: 0, parallel: 1, shouldStop }
+  const search: TestCampaign = new TestCampaign({ model, server }, plan)
   await search.explore()
   await server.close()
   expect([...search.findings.keys()]).toContain(rule)

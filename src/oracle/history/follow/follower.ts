@@ -2,7 +2,7 @@ import type { Model, Step } from "../../../engine/model.ts"
 import { initialState } from "../../../engine/walk.ts"
 import { checkOptionNames } from "../../../support/known-options.ts"
 import type { Observer } from "./observer.ts"
-import { newStateFinder, type Possible } from "./possible-states.ts"
+import { newStateFinder, type PossibleState } from "./possible-states.ts"
 
 /**
  * The result of checking a line:
@@ -39,9 +39,9 @@ export interface Follower<S, L> {
 }
 
 /** All possible states are followed line by line while there are no more than this. */
-const few = 32
+const fewStates = 32
 /** The limit within one line. It is higher because hidden steps add states that the line then rules out. */
-const fewWithHiddenSteps = 8 * few
+const fewWithHiddenSteps = 8 * fewStates
 
 /** After this many lines, the follower checks whether only a few states are left. */
 const linesBetween = 256
@@ -58,15 +58,15 @@ export function newFollower<S extends object, L>(
   checkOptionNames("follow", options, { statesMax: true, linesMax: true, keepsSteps: true })
   const { statesMax = 20_000, linesMax = 20_000, keepsSteps = false } = options
   const finder = newStateFinder(model, observer, { keepsSteps })
-  let states: readonly Possible<S>[] = [{ state: initialState(model), last: undefined }]
+  let states: readonly PossibleState<S>[] = [{ state: initialState(model), last: undefined }]
   /** All states that were possible before the kept lines; undefined where they are not known. */
-  let sure: readonly Possible<S>[] | undefined = states
+  let sure: readonly PossibleState<S>[] | undefined = states
   let kept: L[] = []
   let count = 0
   let nextCheck = linesBetween
 
   /** All states after the kept lines; undefined where there are too many. */
-  function allStates(most = statesMax): readonly Possible<S>[] | undefined {
+  function allStates(most = statesMax): readonly PossibleState<S>[] | undefined {
     let all = sure
     for (const [index, line] of kept.entries()) {
       if (all === undefined || all.length === 0) return all
@@ -75,14 +75,14 @@ export function newFollower<S extends object, L>(
     return all
   }
 
-  function startFrom(all: readonly Possible<S>[] | undefined): void {
+  function startFrom(all: readonly PossibleState<S>[] | undefined): void {
     sure = all
     kept = []
     nextCheck = linesBetween
   }
 
   /** Forgets the kept lines where that is possible. */
-  function tidy(quick: readonly Possible<S>[]): void {
+  function tidy(quick: readonly PossibleState<S>[]): void {
     if (observer.isSettled !== undefined) {
       const [only] = quick
       if (quick.length === 1 && only !== undefined && observer.isSettled(only.state)) startFrom(quick)
@@ -97,12 +97,12 @@ export function newFollower<S extends object, L>(
   /** Follows all possible states. Returns nothing where there are too many of them, or where a short witness is wanted. */
   function followAll(line: L): Followed | undefined {
     if (keepsSteps || observer.isSettled !== undefined || kept.length > 0) return undefined
-    if (sure === undefined || sure.length > few) return undefined
+    if (sure === undefined || sure.length > fewStates) return undefined
     const all = finder.after(sure, line, count - 1, "thorough", fewWithHiddenSteps)
     if (all === undefined) return undefined
     if (all.length === 0) return "impossible"
     sure = all
-    states = all.length > few ? all.slice(0, 1) : all
+    states = all.length > fewStates ? all.slice(0, 1) : all
     return "explained"
   }
 
@@ -121,7 +121,7 @@ export function newFollower<S extends object, L>(
       }
       const all = allStates()
       if (all !== undefined && all.length > 0) {
-        states = all.slice(0, few)
+        states = all.slice(0, fewStates)
         startFrom(all)
         return "explained"
       }
@@ -132,11 +132,11 @@ export function newFollower<S extends object, L>(
       return "impossible"
     },
     states: () => states.map(({ state }) => state),
-    witness: () => witnessOf(states[0]),
+    witness: () => buildWitness(states[0]),
   }
 }
 
-function witnessOf<S>(end: Possible<S> | undefined): readonly WitnessStep[] {
+function buildWitness<S>(end: PossibleState<S> | undefined): readonly WitnessStep[] {
   const steps: WitnessStep[] = []
   for (let last = end?.last; last !== undefined; last = last.before.last)
     steps.push({ ...last.step, line: last.line, isHidden: last.isHidden })

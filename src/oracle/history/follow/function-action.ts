@@ -14,7 +14,7 @@ export function functionAction<S extends object, C>(
   choices: readonly C[] | ((state: Visible<S>) => Iterable<C>),
   next: Next<S, C>,
 ): Action<S> {
-  const after = rememberingLast(next)
+  const after = memoizeLast(next)
   const made = action<S, C>(name, {
     kind,
     choices,
@@ -34,7 +34,7 @@ export const functionOf = <S>(definition: Action<S>): Next<S, unknown> | undefin
   functions.get(definition) as unknown as Next<S, unknown> | undefined
 
 /** Remembers the last result, since an effect comes right after its guard. */
-function rememberingLast<S, C>(next: Next<S, C>): Next<S, C> {
+function memoizeLast<S, C>(next: Next<S, C>): Next<S, C> {
   let last: { readonly state: S; readonly choice: C; readonly result: S | undefined } | undefined
   return (state, choice) => {
     if (last?.state !== state || last.choice !== choice) last = { state, choice, result: next(state, choice) }

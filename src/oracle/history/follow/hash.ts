@@ -1,42 +1,42 @@
 import { isPlainRecord } from "../../../engine/intern.ts"
 
 /** A number for plain data that never changes. Equal values have the same, and others hardly ever. */
-export type HashOf = (value: unknown) => number
+export type HashFunction = (value: unknown) => number
 
 /** The numbers of objects are remembered, so of the next state only the changed parts are read. */
-export function newHash(): HashOf {
+export function newHash(): HashFunction {
   const byObject = new WeakMap<object, number>()
   const byKey = new Map<string, number>()
 
   function hashOf(value: unknown): number {
-    if (typeof value === "number" && Number.isInteger(value)) return mixed(1, value | 0)
-    if (typeof value !== "object" || value === null) return hashOfText(String(value))
+    if (typeof value === "number" && Number.isInteger(value)) return mix(1, value | 0)
+    if (typeof value !== "object" || value === null) return hashText(String(value))
     const known = byObject.get(value)
     if (known !== undefined) return known
     let hash = 0
-    if (Array.isArray(value)) hash = hashOfList(value)
-    else if (isPlainRecord(value)) hash = hashOfRecord(value)
+    if (Array.isArray(value)) hash = hashList(value)
+    else if (isPlainRecord(value)) hash = hashRecord(value)
     byObject.set(value, hash)
     return hash
   }
 
-  function hashOfList(items: readonly unknown[]): number {
+  function hashList(items: readonly unknown[]): number {
     let hash = 2
-    for (const item of items) hash = mixed(hash, hashOf(item))
+    for (const item of items) hash = mix(hash, hashOf(item))
     return hash
   }
 
   /** The order of keys does not matter. */
-  function hashOfRecord(record: Readonly<Record<string, unknown>>): number {
+  function hashRecord(record: Readonly<Record<string, unknown>>): number {
     let sum = 3
-    for (const key in record) sum = (sum + mixed(hashOfKey(key), hashOf(record[key]))) | 0
+    for (const key in record) sum = (sum + mix(hashKey(key), hashOf(record[key]))) | 0
     return sum
   }
 
-  function hashOfKey(key: string): number {
+  function hashKey(key: string): number {
     const known = byKey.get(key)
     if (known !== undefined) return known
-    const hash = hashOfText(key)
+    const hash = hashText(key)
     byKey.set(key, hash)
     return hash
   }
@@ -44,13 +44,13 @@ export function newHash(): HashOf {
   return hashOf
 }
 
-function hashOfText(text: string): number {
+function hashText(text: string): number {
   let hash = 5
   for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
   return hash
 }
 
-function mixed(a: number, b: number): number {
+function mix(a: number, b: number): number {
   const product = Math.imul(a ^ Math.imul(b, 0x85ebca6b), 0xc2b2ae35)
   return product ^ (product >>> 15)
 }

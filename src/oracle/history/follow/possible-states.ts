@@ -2,19 +2,19 @@ import { sameData } from "../../../engine/data.ts"
 import type { Action, EnabledStep, Model, Step } from "../../../engine/model.ts"
 import { isEnabled, listSteps, take } from "../../../engine/walk.ts"
 import { functionOf } from "./function-action.ts"
-import { type HashOf, newHash } from "./hash.ts"
+import { type HashFunction, newHash } from "./hash.ts"
 import type { Care, Observer, ShownStep } from "./observer.ts"
 
 /** A state that explains the lines so far, and how the model may have come there. */
-export interface Possible<S> {
+export interface PossibleState<S> {
   readonly state: S
   /** Undefined for the initial state, and where the steps are not kept. */
-  readonly last: Taken<S> | undefined
+  readonly last: FollowedStep<S> | undefined
 }
 
 /** A step that explains a line, or a hidden one before it. */
-export interface Taken<S> {
-  readonly before: Possible<S>
+export interface FollowedStep<S> {
+  readonly before: PossibleState<S>
   readonly step: Step
   /** The index of the line. */
   readonly line: number
@@ -25,12 +25,12 @@ export interface Taken<S> {
 export interface StateFinder<S, L> {
   /** The states after the line: none where nothing explains it, and undefined where there are more than `most`. */
   after(
-    states: readonly Possible<S>[],
+    states: readonly PossibleState<S>[],
     line: L,
     index: number,
     care: Care,
     most: number,
-  ): readonly Possible<S>[] | undefined
+  ): readonly PossibleState<S>[] | undefined
 }
 
 export function newStateFinder<S extends object, L>(
@@ -40,16 +40,20 @@ export function newStateFinder<S extends object, L>(
 ): StateFinder<S, L> {
   const hashOf = newHash()
   const byName = new Map(actions.map((action) => [action.name, action]))
-  const hidden = typeof observer.hidden === "function" ? [] : observer.hidden.map((name) => actionNamed(byName, name))
+  const hidden = typeof observer.hidden === "function" ? [] : observer.hidden.map((name) => findAction(byName, name))
 
-  const next = (before: Possible<S>, state: S, step: Step, line: number, isHidden: boolean): Possible<S> => ({
+  const next = (before: PossibleState<S>, state: S, step: Step, line: number, isHidden: boolean): PossibleState<S> => ({
     state,
     last: keepsSteps ? { before, step, line, isHidden } : undefined,
   })
 
-  function* explanations(before: Possible<S>, steps: Iterable<ShownStep<S>>, line: number): Iterable<Possible<S>> {
+  function* explanations(
+    before: PossibleState<S>,
+    steps: Iterable<ShownStep<S>>,
+    line: number,
+  ): Iterable<PossibleState<S>> {
     for (const { action, choice, after } of steps) {
-      const state = after ?? stateAfter(before.state, { action, choice, definition: actionNamed(byName, action) })
+      const state = after ?? applyStep(before.state, { action, choice, definition: findAction(byName, action) })
       if (state !== undefined) yield next(before, state, { action, choice }, line, false)
     }
   }
@@ -57,30 +61,30 @@ export function newStateFinder<S extends object, L>(
   function* hiddenSteps(line: L, state: S, care: Care): Iterable<EnabledStep<S>> {
     if (typeof observer.hidden === "function")
       for (const step of observer.hidden(line, state, care))
-        yield { ...step, definition: actionNamed(byName, step.action) }
+        yield { ...step, definition: findAction(byName, step.action) }
     for (const definition of hidden)
       for (const step of listSteps(definition, state))
         if (observer.helps?.(line, state, step, care) !== false) yield step
   }
 
-  function* afterHidden(before: Possible<S>, line: L, index: number, care: Care): Iterable<Possible<S>> {
+  function* afterHidden(before: PossibleState<S>, line: L, index: number, care: Care): Iterable<PossibleState<S>> {
     for (const step of hiddenSteps(line, before.state, care)) {
-      const state = stateAfter(before.state, step)
+      const state = applyStep(before.state, step)
       if (state !== undefined) yield next(before, state, { action: step.action, choice: step.choice }, index, true)
     }
   }
 
-  function distinct(all: readonly Possible<S>[]): readonly Possible<S>[] {
+  function distinct(all: readonly PossibleState<S>[]): readonly PossibleState<S>[] {
     if (all.length < 2) return all
-    const list = distinctList<Possible<S>>([], hashOf)
+    const list = newDistinctList<PossibleState<S>>([], hashOf)
     for (const one of all) list.add(one)
     return list.all
   }
 
   return {
     after(states, line, index, care, most) {
-      const before = distinctList(states, hashOf)
-      let found: Possible<S>[] = []
+      const before = newDistinctList(states, hashOf)
+      let found: PossibleState<S>[] = []
       for (const one of before.all) {
         const steps = observer.shows(line, one.state, care)
         if (steps === undefined) found.push(one)
@@ -98,13 +102,13 @@ export function newStateFinder<S extends object, L>(
 }
 
 /** The state after a step, or nothing where the step is not enabled. */
-function stateAfter<S extends object>(state: S, step: EnabledStep<S>): S | undefined {
+function applyStep<S extends object>(state: S, step: EnabledStep<S>): S | undefined {
   const next = functionOf(step.definition)
   if (next !== undefined) return next(state, step.choice)
   return isEnabled(state, step) ? take(state, step) : undefined
 }
 
-function actionNamed<S>(byName: ReadonlyMap<string, Action<S>>, name: string): Action<S> {
+function findAction<S>(byName: ReadonlyMap<string, Action<S>>, name: string): Action<S> {
   const action = byName.get(name)
   if (action === undefined) throw new TypeError(`the observer names an action ${name}, which the model does not have`)
   return action
@@ -117,7 +121,10 @@ interface DistinctList<T> {
 }
 
 /** Begins with some states that are known to differ. */
-function distinctList<T extends { readonly state: object }>(some: readonly T[], hashOf: HashOf): DistinctList<T> {
+function newDistinctList<T extends { readonly state: object }>(
+  some: readonly T[],
+  hashOf: HashFunction,
+): DistinctList<T> {
   const all = [...some]
   /** The states by their hash. It is made when there is something to compare. */
   let known: Map<number, T[]> | undefined

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
-import { jepsenHistory } from "./import.ts"
+import { importJepsenHistory } from "./import.ts"
 
 type Part = readonly unknown[]
 
@@ -29,7 +29,7 @@ const other = (offset: number, value: number): Part => ["poll", { 2: [[offset, v
 const interleaved = (a: readonly [object, object], b: readonly [object, object]) => [a[0], b[0], a[1], b[1]]
 
 function anomalyIn(...operations: readonly (readonly object[])[]): string {
-  const { verdict, violation } = judgeHistory(jepsenHistory(historyOf(operations.flat())))
+  const { verdict, violation } = judgeHistory(importJepsenHistory(historyOf(operations.flat())))
   return violation?.anomaly ?? verdict
 }
 

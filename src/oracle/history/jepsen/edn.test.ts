@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { eventsOfList } from "../read/event-list.ts"
-import { eventsInSequence } from "../read/event-sequence.ts"
+import { readEventList } from "../read/event-list.ts"
+import { readEventSequence } from "../read/event-sequence.ts"
 import { edn } from "./edn.ts"
 
 const forms = [
@@ -18,12 +18,12 @@ const forms = [
   ["[1 #_ 2 #_ #_ [3] 4 ; ]\n ^{:m 1} (5) #_6]", [1, [5]]],
 ] as const
 
-const read = (pieces: Iterable<string>) => [...eventsInSequence(pieces, "h", edn, () => undefined)]
+const read = (pieces: Iterable<string>) => [...readEventSequence(pieces, "h", edn, () => undefined)]
 
 test.each(forms)("reads %s, also if it comes one character at a time", (text, data) => {
   expect(read([text])).toMatchObject([{ data }])
   expect(read(`${text} #_ [] ; end`).map((event) => event.data)).toEqual([data])
-  expect([...eventsOfList(`[${text} #_ 1 ${text}]`, "h", edn)].map((event) => event.data)).toEqual([data, data])
+  expect([...readEventList(`[${text} #_ 1 ${text}]`, "h", edn)].map((event) => event.data)).toEqual([data, data])
 })
 
 test("a key __proto__ is data", () => {

@@ -1,5 +1,5 @@
-import { BadText, checkSize, type Size } from "../read/limits.ts"
-import type { Syntax } from "../read/syntax.ts"
+import { checkSize, type EventSize, HistorySyntaxError } from "../read/limits.ts"
+import type { HistorySyntax } from "../read/syntax.ts"
 
 /** Whether a text is EDN and not JSON: its first word is a keyword, a comment or a tag. */
 export const isEdn = (start: string): boolean => /[:;#]/.test(/[^[({\s]/.exec(start)?.[0] ?? "")
@@ -8,18 +8,18 @@ export const isEdn = (start: string): boolean => /[:;#]/.test(/[^[({\s]/.exec(st
  * What Clojure prints, as in Jepsen's `history.edn`. Keywords, symbols, characters and regular expressions become texts, and
  * sets become lists. A tag is dropped, so a record is a map.
  */
-export const edn: Syntax = {
+export const edn: HistorySyntax = {
   event: "operation in EDN",
   separator: "",
   skip(text, from) {
     const at = skip(text, from)
-    return text.charCodeAt(at) === 0x23 ? (attempt({ text, at, items: 0, names: 0 }, afterDiscarded) ?? at) : at
+    return text.charCodeAt(at) === 0x23 ? (attempt({ text, at, items: 0, names: 0 }, skipDiscarded) ?? at) : at
   },
   read: (text, at) =>
-    attempt({ text, at, items: 0, names: 0 }, (cursor) => ({ data: form(cursor, 0), end: cursor.at })),
+    attempt({ text, at, items: 0, names: 0 }, (cursor) => ({ data: readForm(cursor, 0), end: cursor.at })),
 }
 
-interface Cursor extends Size {
+interface Cursor extends EventSize {
   readonly text: string
   at: number
 }
@@ -37,12 +37,12 @@ function attempt<T>(cursor: Cursor, read: (cursor: Cursor) => T): T | undefined 
 }
 
 /** Moves past blanks, comments and the forms that `#_` discards. */
-function afterDiscarded(cursor: Cursor, depth = 0): number {
+function skipDiscarded(cursor: Cursor, depth = 0): number {
   const { text } = cursor
   cursor.at = skip(text, cursor.at)
   while (text.charCodeAt(cursor.at) === 0x23 && text[cursor.at + 1] === "_") {
     cursor.at += 2
-    form(cursor, depth + 1)
+    readForm(cursor, depth + 1)
     cursor.at = skip(text, cursor.at)
   }
   return cursor.at
@@ -50,43 +50,43 @@ function afterDiscarded(cursor: Cursor, depth = 0): number {
 
 /** The first character of the next form, or a closing bracket. */
 function peek(cursor: Cursor, depth: number): string {
-  if (afterDiscarded(cursor, depth) >= cursor.text.length) throw unfinished
+  if (skipDiscarded(cursor, depth) >= cursor.text.length) throw unfinished
   return cursor.text[cursor.at] as string
 }
 
-function form(cursor: Cursor, depth: number): unknown {
+function readForm(cursor: Cursor, depth: number): unknown {
   cursor.items += 1
   checkSize(cursor, depth)
   switch (peek(cursor, depth)) {
     case ":":
-      return word(cursor, 1)
+      return readWord(cursor, 1)
     case "[":
-      return list(cursor, "]", depth + 1)
+      return readList(cursor, "]", depth + 1)
     case "(":
-      return list(cursor, ")", depth + 1)
+      return readList(cursor, ")", depth + 1)
     case "{":
-      return map(cursor, depth + 1)
+      return readMap(cursor, depth + 1)
     case '"':
-      return unescaped(quoted(cursor))
+      return unescapeText(readQuoted(cursor))
     case "\\":
-      return characterOf(word(cursor, 1, 2))
+      return parseCharacter(readWord(cursor, 1, 2))
     case "#":
-      return dispatched(cursor, depth + 1)
+      return readDispatch(cursor, depth + 1)
     case "^":
       cursor.at += 1
-      form(cursor, depth + 1)
-      return form(cursor, depth + 1)
+      readForm(cursor, depth + 1)
+      return readForm(cursor, depth + 1)
     case "]":
     case ")":
     case "}":
-      throw new BadText(`a bracket ${cursor.text[cursor.at]} appears where a value is expected`)
+      throw new HistorySyntaxError(`a bracket ${cursor.text[cursor.at]} appears where a value is expected`)
     default:
-      return smallNumber(cursor) ?? wordOf(word(cursor, 0))
+      return readSmallNumber(cursor) ?? parseWord(readWord(cursor, 0))
   }
 }
 
 /** The word at the cursor without its `prefix`. Its first characters, as many as `least`, may be of any kind. */
-function word(cursor: Cursor, prefix: number, least = 1): string {
+function readWord(cursor: Cursor, prefix: number, least = 1): string {
   const { text, at } = cursor
   cursor.at = endOfWord(text, at + least)
   if (cursor.at >= text.length) throw unfinished
@@ -94,7 +94,7 @@ function word(cursor: Cursor, prefix: number, least = 1): string {
 }
 
 /** Most words are such numbers, and need no text of their own. */
-function smallNumber(cursor: Cursor): number | undefined {
+function readSmallNumber(cursor: Cursor): number | undefined {
   const { text, at: from } = cursor
   const end = endOfWord(text, from)
   if (end >= text.length || end - from > 15) return undefined
@@ -109,7 +109,7 @@ function smallNumber(cursor: Cursor): number | undefined {
 }
 
 /** What stands between quotes. */
-function quoted(cursor: Cursor): string {
+function readQuoted(cursor: Cursor): string {
   const { text, at: from } = cursor
   let at = from + 1
   while (at < text.length && text[at] !== '"') at += text[at] === "\\" ? 2 : 1
@@ -118,24 +118,24 @@ function quoted(cursor: Cursor): string {
   return text.slice(from + 1, at)
 }
 
-function list(cursor: Cursor, end: string, depth: number): unknown[] {
+function readList(cursor: Cursor, end: string, depth: number): unknown[] {
   const items: unknown[] = []
   cursor.items += 1
   cursor.at += 1
-  while (peek(cursor, depth) !== end) items.push(form(cursor, depth))
+  while (peek(cursor, depth) !== end) items.push(readForm(cursor, depth))
   cursor.at += 1
   // A list that has grown has room for many more items, and a copy has none.
   return items.slice()
 }
 
-function map(cursor: Cursor, depth: number, namespace?: string): Record<string, unknown> {
+function readMap(cursor: Cursor, depth: number, namespace?: string): Record<string, unknown> {
   const entries: Record<string, unknown> = {}
   cursor.names += 1
   cursor.at += 1
   while (peek(cursor, depth) !== "}") {
     cursor.names += 1
-    const key = nameOf(form(cursor, depth), namespace)
-    const value = form(cursor, depth)
+    const key = nameOf(readForm(cursor, depth), namespace)
+    const value = readForm(cursor, depth)
     if (key === "__proto__") Object.defineProperty(entries, key, { value, enumerable: true, configurable: true })
     else entries[key] = value
   }
@@ -151,14 +151,14 @@ function nameOf(key: unknown, namespace: string | undefined): string | number {
 }
 
 /** A form that begins with `#`. */
-function dispatched(cursor: Cursor, depth: number): unknown {
+function readDispatch(cursor: Cursor, depth: number): unknown {
   const kind = cursor.text[cursor.at + 1]
-  if (kind === "#" || kind === "'") return word(cursor, 0)
+  if (kind === "#" || kind === "'") return readWord(cursor, 0)
   if (kind === "{" || kind === '"') cursor.at += 1
-  if (kind === "{") return list(cursor, "}", depth)
-  if (kind === '"') return quoted(cursor)
-  const tag = word(cursor, 1)
-  return kind === ":" && peek(cursor, depth) === "{" ? map(cursor, depth, tag.slice(1)) : form(cursor, depth)
+  if (kind === "{") return readList(cursor, "}", depth)
+  if (kind === '"') return readQuoted(cursor)
+  const tag = readWord(cursor, 1)
+  return kind === ":" && peek(cursor, depth) === "{" ? readMap(cursor, depth, tag.slice(1)) : readForm(cursor, depth)
 }
 
 /** What each character of ASCII is in EDN. */
@@ -191,7 +191,7 @@ function endOfWord(text: string, from: number): number {
 }
 
 /** A number, a constant or a symbol. Ratios, and whole numbers beyond 2^53, stay text. */
-function wordOf(word: string): unknown {
+function parseWord(word: string): unknown {
   if (word === "nil") return null
   if (word === "true" || word === "false") return word === "true"
   if (/^[+-]?\d+N?$/.test(word)) {
@@ -208,8 +208,8 @@ const names = new Map(
 )
 
 /** The character that a backslash and this name stand for. */
-const characterOf = (name: string): string =>
+const parseCharacter = (name: string): string =>
   names.get(name) ?? (/^u[\da-f]{4}$/i.test(name) ? String.fromCharCode(Number.parseInt(name.slice(1), 16)) : name)
 
-const unescaped = (text: string): string =>
-  text.replaceAll(/\\(u[\da-fA-F]{4}|.)/gs, (_, name: string) => escapes.get(name) ?? characterOf(name))
+const unescapeText = (text: string): string =>
+  text.replaceAll(/\\(u[\da-fA-F]{4}|.)/gs, (_, name: string) => escapes.get(name) ?? parseCharacter(name))

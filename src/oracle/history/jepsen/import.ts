@@ -1,9 +1,9 @@
 import { formatData, formatList, isMap } from "../../../support/text.ts"
 import type { History, LeftOut } from "../read/history.ts"
-import { logsIn } from "./logs.ts"
-import { isOfClient, type Numbered, operationOf } from "./operation.ts"
-import { registersIn } from "./register-events.ts"
-import { registerShapeOf } from "./register-shape.ts"
+import { importLogs } from "./logs.ts"
+import { isOfClient, type NumberedJepsenOperation, parseOperation } from "./operation.ts"
+import { importRegisters } from "./register-events.ts"
+import { detectRegisterShape } from "./register-shape.ts"
 
 /**
  * Translates a history of Jepsen 0.3.13 to ours. It can be of these workloads:
@@ -15,19 +15,19 @@ import { registerShapeOf } from "./register-shape.ts"
  *
  * Operations without a counterpart are counted as left out.
  */
-export function jepsenHistory(file: History): History {
-  const source = namingOthers(file)
-  const shape = registerShapeOf(clientOperationsIn(source))
-  return shape === undefined ? logsIn(source, () => clientOperationsIn(source)) : registersIn(source, shape)
+export function importJepsenHistory(file: History): History {
+  const source = trackOtherProcesses(file)
+  const shape = detectRegisterShape(readClientOperations(source))
+  return shape === undefined ? importLogs(source, () => readClientOperations(source)) : importRegisters(source, shape)
 }
 
-function* clientOperationsIn(source: History): Iterable<Numbered> {
+function* readClientOperations(source: History): Iterable<NumberedJepsenOperation> {
   for (const { data, number } of source.events())
-    if (isOfClient(data)) yield { operation: operationOf(source, data, number), number }
+    if (isOfClient(data)) yield { operation: parseOperation(source, data, number), number }
 }
 
 /** The same history, which lists the processes that are neither clients nor the nemesis as left out. */
-function namingOthers(file: History): History {
+function trackOtherProcesses(file: History): History {
   const others = new Set<string>()
   const leftOut = (): LeftOut => ({
     what: `the operations of ${formatList([...others].slice(0, 5))}${others.size > 5 ? ", among others" : ""}`,

@@ -1,11 +1,11 @@
-import { isOnRegister, microOperationsOf, type Numbered } from "./operation.ts"
-import { outcomeOf, partitionOf, type Workload } from "./workload.ts"
+import { isOnRegister, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
+import { type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"
 
 /**
  * `jepsen.tests.cycle.append`. A list is read from its start, so the place of a value is as good as an offset. One transaction
  * with several parts keeps all lists from being checked, since the others read what it appends.
  */
-export function listWorkload(operations: Iterable<Numbered>): Workload {
+export function newListWorkload(operations: Iterable<NumberedJepsenOperation>): JepsenWorkload {
   const isJudged = !hasTransactions(operations)
   return {
     config: {},
@@ -18,13 +18,13 @@ export function listWorkload(operations: Iterable<Numbered>): Workload {
     completed(operation) {
       const [[name, , list] = []] = microOperationsOf(operation)
       const records = name === "r" && Array.isArray(list) ? list.map((value, offset) => [offset, value]) : undefined
-      return [{ ...outcomeOf(operation), records }]
+      return [{ ...translateOutcome(operation), records }]
     },
   }
 }
 
 /** Whether a transaction has several parts, or is about a register. */
-function hasTransactions(operations: Iterable<Numbered>): boolean {
+function hasTransactions(operations: Iterable<NumberedJepsenOperation>): boolean {
   for (const { operation } of operations) {
     const parts = microOperationsOf(operation)
     if (parts.length > 1 || parts.some(isOnRegister)) return true

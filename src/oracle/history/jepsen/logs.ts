@@ -1,19 +1,19 @@
 import { formatCount } from "../../../support/text.ts"
 import { badHistory, type History, type LeftOut, type NumberedEvent } from "../read/history.ts"
-import { remembered } from "../read/remembered.ts"
-import { listWorkload } from "./lists.ts"
-import { isOnRegister, type JepsenOperation, microOperationsOf, type Numbered } from "./operation.ts"
-import { isOnQueue, queueWorkload } from "./queue.ts"
-import type { Workload } from "./workload.ts"
+import { cacheIterable } from "../read/remembered.ts"
+import { newListWorkload } from "./lists.ts"
+import { isOnRegister, type JepsenOperation, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
+import { isOnQueue, newQueueWorkload } from "./queue.ts"
+import type { JepsenWorkload } from "./workload.ts"
 
 /** The history of Kafka that a history of Jepsen about queues or lists amounts to. */
-export function logsIn(source: History, read: () => Iterable<Numbered>): History {
+export function importLogs(source: History, read: () => Iterable<NumberedJepsenOperation>): History {
   /** For each event, the number of the operation that it was made of. The header comes first. */
   const origins = [1]
   const tally = newTally()
 
   function* translated(): Iterable<NumberedEvent> {
-    const { config, invoked, completed } = workloadOf(read)
+    const { config, invoked, completed } = detectWorkload(read)
     yield { data: { format: "quorate-history/1", system: "kafka", config }, number: 1 }
     /** By process: its invocation, or null if that is left out. */
     const open = new Map<string, JepsenOperation | null>()
@@ -22,7 +22,7 @@ export function logsIn(source: History, read: () => Iterable<Numbered>): History
       const invocation = open.get(process)
       if (type !== "invoke" && invocation === undefined)
         throw badHistory(source, number, `expected the end of an operation, and process ${process} has begun none`)
-      let events: ReturnType<Workload["invoked"]> = []
+      let events: ReturnType<JepsenWorkload["invoked"]> = []
       if (type === "invoke") events = invoked(operation)
       else if (invocation) events = completed(operation, invocation)
       if (events === undefined) tally.add(operation)
@@ -37,20 +37,20 @@ export function logsIn(source: History, read: () => Iterable<Numbered>): History
 
   return {
     ...source,
-    events: remembered(translated()),
+    events: cacheIterable(translated()),
     originOf: (number) => origins[number - 1] ?? number,
     leftOut: () => [...(source.leftOut?.() ?? []), ...tally.leftOut()],
   }
 }
 
 /** The first transaction shows the workload. */
-function workloadOf(read: () => Iterable<Numbered>): Workload {
+function detectWorkload(read: () => Iterable<NumberedJepsenOperation>): JepsenWorkload {
   for (const { operation } of read()) {
     const parts = microOperationsOf(operation)
-    if (parts.some(isOnQueue)) return queueWorkload()
-    if (parts.some(([name]) => /^(append|r|w)$/.test(name))) return listWorkload(read())
+    if (parts.some(isOnQueue)) return newQueueWorkload()
+    if (parts.some(([name]) => /^(append|r|w)$/.test(name))) return newListWorkload(read())
   }
-  return queueWorkload()
+  return newQueueWorkload()
 }
 
 const kinds = {

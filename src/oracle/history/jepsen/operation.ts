@@ -39,13 +39,13 @@ export function isJepsenOperation(data: unknown): boolean {
 }
 
 /** Checks the operation of a client. The usual one needs no schema, which would take longer than judging it. */
-export function operationOf(source: History, data: unknown, number: number): JepsenOperation {
+export function parseOperation(source: History, data: unknown, number: number): JepsenOperation {
   if (isMap(data) && hasType(data) && typeof data.f === "string" && Number.isSafeInteger(data.process))
     return { ...data, process: String(data.process) } as JepsenOperation
   const operation = validateData(jepsenOperation, data)
   if (operation.ok) return operation.value
-  const says = operation.mistakes.map(({ path, says: what }) => `${formatPath(path)}: ${what}`.replace(/^: /, ""))
-  throw badHistory(source, number, says.join("; "))
+  const message = operation.mistakes.map(({ path, says: what }) => `${formatPath(path)}: ${what}`.replace(/^: /, ""))
+  throw badHistory(source, number, message.join("; "))
 }
 
 export const microOperationsOf = ({ value }: JepsenOperation): readonly MicroOperation[] =>
@@ -56,7 +56,7 @@ export const isOnRegister = ([name, , value]: MicroOperation): boolean =>
   name === "w" || (name === "r" && !Array.isArray(value ?? []))
 
 /** An operation of a client, with its place in the file. */
-export interface Numbered {
+export interface NumberedJepsenOperation {
   readonly operation: JepsenOperation
   readonly number: number
 }

@@ -1,6 +1,6 @@
 import { isMap } from "../../../support/text.ts"
 import { type JepsenOperation, type MicroOperation, microOperationsOf } from "./operation.ts"
-import { type Fields, outcomeOf, partitionOf, type Workload } from "./workload.ts"
+import { type ImportedEventFields, type JepsenWorkload, partitionOf, translateOutcome } from "./workload.ts"
 
 /** Jepsen does not require offsets without gaps. Its consumers begin at the start, and must not see aborted records. */
 const config = { gaps: true, compaction: false, isolation: "read_committed", reset: "earliest" }
@@ -11,7 +11,7 @@ const isTransaction = (parts: readonly MicroOperation[]): boolean => parts.lengt
 const partitionsIn = (keys: unknown): readonly string[] => (Array.isArray(keys) ? keys.map(partitionOf) : [])
 
 /** `jepsen.tests.kafka`: clients send to partitions and poll them, in transactions or not. */
-export function queueWorkload(): Workload {
+export function newQueueWorkload(): JepsenWorkload {
   /** The processes that have gone to the start of their partitions, which Jepsen's do only for the last polls. */
   const finishing = new Set<string>()
   /** The processes that have subscribed, and those that have polled without. */
@@ -19,7 +19,7 @@ export function queueWorkload(): Workload {
   const alone = new Set<string>()
   const assigning = new Set<string>()
 
-  function invoked(operation: JepsenOperation): readonly Fields[] | undefined {
+  function invoked(operation: JepsenOperation): readonly ImportedEventFields[] | undefined {
     const { process, f, value } = operation
     if (f === "debug-topic-partitions") return [{ type: "invoke", f }]
     if (f === "assign") assigning.add(process)
@@ -32,7 +32,7 @@ export function queueWorkload(): Workload {
       return [{ type: "invoke", f: "assign", partitions: f === "crash" ? [] : partitionsIn(value) }]
     const parts = microOperationsOf(operation)
     if (parts.length === 0 || !parts.every(isOnQueue)) return undefined
-    const requests: Fields[] = parts.flatMap(([name, key, sent], op) =>
+    const requests: ImportedEventFields[] = parts.flatMap(([name, key, sent], op) =>
       name === "send" ? [{ type: "invoke", op, f: "produce", partition: partitionOf(key), value: sent }] : [],
     )
     if (parts.some(isPoll))
@@ -43,7 +43,7 @@ export function queueWorkload(): Workload {
       : requests
   }
 
-  function completed(operation: JepsenOperation, invocation: JepsenOperation): readonly Fields[] {
+  function completed(operation: JepsenOperation, invocation: JepsenOperation): readonly ImportedEventFields[] {
     const { process, type } = operation
     if (/^(assign|subscribe|crash|debug-topic-partitions)$/.test(invocation.f)) {
       const isSeek =
@@ -55,15 +55,15 @@ export function queueWorkload(): Workload {
     }
     const parts = microOperationsOf(invocation)
     const done = microOperationsOf(operation)
-    const answers = parts.flatMap(([name], op) =>
-      name === "send" ? [{ op, ...sendAnswer(operation, done[op], isTransaction(parts)) }] : [],
+    const responses = parts.flatMap(([name], op) =>
+      name === "send" ? [{ op, ...translateSendResponse(operation, done[op], isTransaction(parts)) }] : [],
     )
     const polls = done.filter(isPoll).map(polledBy)
     if (!inGroups.has(process) && polls.some((one) => one.length > 0)) alone.add(process)
     return [
-      ...answers,
-      ...(parts.some(isPoll) ? pollAnswers(operation, polls) : []),
-      ...(isTransaction(parts) ? [{ op: "commit", ...outcomeOf(operation) }] : []),
+      ...responses,
+      ...(parts.some(isPoll) ? translatePollResponses(operation, polls) : []),
+      ...(isTransaction(parts) ? [{ op: "commit", ...translateOutcome(operation) }] : []),
       ...(isTransaction(parts) && type === "fail" ? [{ type: "ok", f: "abort" }] : []),
     ]
   }
@@ -72,12 +72,16 @@ export function queueWorkload(): Workload {
 }
 
 /** The offset is known where a send is completed as `[:send k [offset v]]`. Jepsen trusts it only if the operation took effect. */
-function sendAnswer(operation: JepsenOperation, done: MicroOperation | undefined, isInTransaction: boolean): Fields {
+function translateSendResponse(
+  operation: JepsenOperation,
+  done: MicroOperation | undefined,
+  isInTransaction: boolean,
+): ImportedEventFields {
   const [offset] = Array.isArray(done?.[2]) ? done[2] : []
   const given = typeof offset === "number" ? { offset } : undefined
   if (operation.type === "ok") return { type: "ok", ...given }
   if (operation.type === "info" && (isInTransaction || given)) return { type: "ok", ...given, ifCommitted: true }
-  return isInTransaction ? { type: "info" } : outcomeOf(operation)
+  return isInTransaction ? { type: "info" } : translateOutcome(operation)
 }
 
 type Polled = readonly (readonly [partition: string, records: readonly unknown[]])[]
@@ -92,7 +96,7 @@ const polledBy = ([, byKey]: MicroOperation): Polled =>
   })
 
 /** The polls of one operation count as one, except in the partitions that a rebalance has touched meanwhile. */
-function pollAnswers(operation: JepsenOperation, polls: readonly Polled[]): readonly Fields[] {
+function translatePollResponses(operation: JepsenOperation, polls: readonly Polled[]): readonly ImportedEventFields[] {
   // Maelstrom saves its last polls without their records. A poll that brought nothing has an empty map.
   const isUnrecorded = microOperationsOf(operation).some((part) => isPoll(part) && !isMap(part[1]))
   if (operation.type === "ok" && isUnrecorded) return [{ op: "poll", type: "ok" }]
@@ -100,7 +104,7 @@ function pollAnswers(operation: JepsenOperation, polls: readonly Polled[]): read
   const partitions = (Array.isArray(log) ? log : []).flatMap((event) => (isMap(event) ? partitionsIn(event.keys) : []))
   const moved = new Set(partitions)
   const polled = new Map<string, readonly unknown[]>()
-  const apart: Fields[] = []
+  const apart: ImportedEventFields[] = []
   for (const [name, records] of polls.flat())
     if (moved.has(name))
       apart.push(
@@ -108,6 +112,6 @@ function pollAnswers(operation: JepsenOperation, polls: readonly Polled[]): read
         { type: "event", f: "lost", partitions: [name] },
       )
     else polled.set(name, polled.get(name)?.concat(records) ?? records)
-  const answer = { op: "poll", ...outcomeOf(operation), polled: Object.fromEntries(polled) }
-  return moved.size === 0 ? [answer] : [{ type: "event", f: "lost", partitions }, answer, ...apart]
+  const response = { op: "poll", ...translateOutcome(operation), polled: Object.fromEntries(polled) }
+  return moved.size === 0 ? [response] : [{ type: "event", f: "lost", partitions }, response, ...apart]
 }

@@ -1,13 +1,13 @@
 import { formatCount, formatData, isMap, truncateLine } from "../../../support/text.ts"
 import type { History, LeftOut, NumberedEvent } from "../read/history.ts"
-import { isOfClient, type JepsenOperation, operationOf } from "./operation.ts"
-import { isPair, type RegisterShape, unwrapped } from "./register-shape.ts"
+import { isOfClient, type JepsenOperation, parseOperation } from "./operation.ts"
+import { isPair, type RegisterShape, unwrap } from "./register-shape.ts"
 
 /** Clojure's `nil` is a value here: the register is empty. Jepsen's registers begin with it. */
 const header = { format: "quorate-history/1", system: "register", config: { initial: "nil" } }
 
 /** Translates a history of registers while it is read. Each event keeps its number, and faults become notes. */
-export function registersIn(source: History, shape: RegisterShape): History {
+export function importRegisters(source: History, shape: RegisterShape): History {
   let unknown: ReadonlyMap<string, number> = new Map()
 
   function* events(): Iterable<NumberedEvent> {
@@ -17,8 +17,8 @@ export function registersIn(source: History, shape: RegisterShape): History {
 
     function eventOf(operation: JepsenOperation): object | undefined {
       const { type, f, process } = operation
-      if (type !== "invoke") return skipping.delete(process) ? undefined : answerOf(operation, shape)
-      const request = requestOf(operation, shape)
+      if (type !== "invoke") return skipping.delete(process) ? undefined : translateResponse(operation, shape)
+      const request = translateRequest(operation, shape)
       if (request === undefined) {
         counts.set(f, (counts.get(f) ?? 0) + 1)
         skipping.add(process)
@@ -29,7 +29,7 @@ export function registersIn(source: History, shape: RegisterShape): History {
     yield { data: header, number: 0 }
     unknown = counts
     for (const { data, number } of source.events()) {
-      const event = isOfClient(data) ? eventOf(operationOf(source, data, number)) : noteOf(data)
+      const event = isOfClient(data) ? eventOf(parseOperation(source, data, number)) : toNote(data)
       if (event !== undefined) yield { data: event, number }
     }
   }
@@ -47,7 +47,7 @@ const leftOut = ([f, times]: readonly [string, number]): LeftOut => ({
   why: "Quorate does not know this operation. If it changes a register, a violation may be a false positive.",
 })
 
-function noteOf(data: unknown): object {
+function toNote(data: unknown): object {
   const { process, f, value = null } = isMap(data) ? data : {}
   return {
     type: "note",
@@ -60,9 +60,9 @@ const datum = (value: unknown): unknown =>
   typeof value === "string" && /^-?\d{1,15}$/.test(value) ? `"${value}"` : (value ?? "nil")
 
 /** Nothing for a request of another name or form. */
-function requestOf({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
+function translateRequest({ process, type, f, value }: JepsenOperation, shape: RegisterShape): object | undefined {
   if (shape.hasKeys && !isPair(value)) return undefined
-  const [name, data] = unwrapped(value, shape)
+  const [name, data] = unwrap(value, shape)
   const key = name === undefined ? undefined : formatData(name)
   if (f === "read") return { process, type, f, key }
   if (f === "write") return { process, type, f, key, value: datum(data) }
@@ -71,13 +71,16 @@ function requestOf({ process, type, f, value }: JepsenOperation, shape: Register
     : undefined
 }
 
-function answerOf({ process, type, f, value, error }: JepsenOperation, shape: RegisterShape): object | undefined {
+function translateResponse(
+  { process, type, f, value, error }: JepsenOperation,
+  shape: RegisterShape,
+): object | undefined {
   if (f !== "read" && f !== "write" && f !== "cas") return undefined
   return {
     process,
     type,
     f,
-    value: type === "ok" && f === "read" ? datum(unwrapped(value, shape)[1]) : undefined,
+    value: type === "ok" && f === "read" ? datum(unwrap(value, shape)[1]) : undefined,
     error: error === undefined || error === null ? undefined : JSON.stringify(error),
   }
 }

@@ -1,4 +1,4 @@
-import { type JepsenOperation, microOperationsOf, type Numbered } from "./operation.ts"
+import { type JepsenOperation, microOperationsOf, type NumberedJepsenOperation } from "./operation.ts"
 
 /** What stands before each value in a history of registers. */
 export interface RegisterShape {
@@ -12,7 +12,7 @@ export const isPair = (value: unknown): value is readonly [unknown, unknown] =>
   Array.isArray(value) && value.length === 2
 
 /** The key of an operation, and its value without key and version. */
-export function unwrapped(value: unknown, { hasKeys, hasVersions }: RegisterShape): readonly [unknown, unknown] {
+export function unwrap(value: unknown, { hasKeys, hasVersions }: RegisterShape): readonly [unknown, unknown] {
   const [key, rest] = hasKeys && isPair(value) ? value : [undefined, value]
   return [key, hasVersions && isPair(rest) ? rest[1] : rest]
 }
@@ -24,7 +24,7 @@ const operationsMax = 1_000
  * Decides from the first operations whether a history is about registers. Banks, sets and counters have a `read` too, but
  * nobody writes them, or a read shows many values where each write gives one.
  */
-export function registerShapeOf(operations: Iterable<Numbered>): RegisterShape | undefined {
+export function detectRegisterShape(operations: Iterable<NumberedJepsenOperation>): RegisterShape | undefined {
   /** The first request with each name. */
   const requests = new Map<string, JepsenOperation>()
   let shown: unknown
@@ -34,21 +34,21 @@ export function registerShapeOf(operations: Iterable<Numbered>): RegisterShape |
     const isWritten = requests.has("write") || requests.has("cas")
     if (!isWritten && microOperationsOf(operation).length > 0) return undefined
     if (type === "invoke" && !requests.has(f)) requests.set(f, operation)
-    if (type === "ok" && f === "read") shown ??= unwrapped(value, shapeOf(requests))[1]
+    if (type === "ok" && f === "read") shown ??= unwrap(value, inferShape(requests))[1]
     count += 1
     if (isWritten && (count > operationsMax || (shown !== undefined && shown !== null))) break
   }
-  const shape = shapeOf(requests)
+  const shape = inferShape(requests)
   if (requests.has("cas")) return shape
   const write = requests.get("write")
   if (write === undefined) return requests.size === 1 && requests.has("read") && !isMany(shown) ? shape : undefined
-  return isMany(shown) && !isMany(unwrapped(write.value, shape)[1]) ? undefined : shape
+  return isMany(shown) && !isMany(unwrap(write.value, shape)[1]) ? undefined : shape
 }
 
 const isMany = (value: unknown): boolean => typeof value === "object" && value !== null
 
 /** The request of a read shows the shape best, because it has no value of its own. */
-function shapeOf(requests: ReadonlyMap<string, JepsenOperation>): RegisterShape {
+function inferShape(requests: ReadonlyMap<string, JepsenOperation>): RegisterShape {
   const { f, value } = requests.get("read") ?? requests.get("write") ?? requests.get("cas") ?? {}
   const depthOf = (data: unknown): number => (isPair(data) ? 1 + depthOf(data[1]) : 0)
   const depth = depthOf(value) - (f === "cas" ? 1 : 0)

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, expect, test } from "vitest"
-import { judgeHistory, timelineOf } from "../judge-history.ts"
+import { createTimeline, judgeHistory } from "../judge-history.ts"
 import { historyInFile } from "../read/history-file.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-registers-"))
@@ -34,7 +34,7 @@ test("the nemesis may do anything, and becomes a note; other processes with name
   const history = historyWith(does("write", "5"), ...others, does("read", "nil", "5"))
   const report = judgeHistory(history)
   expect(report).toMatchObject({ verdict: "allowed", leftOut: [{ what: "the operations of monitor" }] })
-  expect(timelineOf(history, report).remarks[0]).toEqual({ at: 3, text: "nemesis [disk, fill] 3" })
+  expect(createTimeline(history, report).remarks[0]).toEqual({ at: 3, text: "nemesis [disk, fill] 3" })
 })
 
 test("unknown operations and misshapen ones are left out, with a warning", () => {

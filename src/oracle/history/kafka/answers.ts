@@ -1,21 +1,21 @@
-import type { Line } from "../read/line.ts"
-import { meaningOf } from "./errors/meaning.ts"
+import type { HistoryLine } from "../read/line.ts"
+import { classifyError } from "./errors/meaning.ts"
 import type { KafkaEvent } from "./events.ts"
 
 /** What a response says of the record that was sent, or of the deletion of a topic. */
-export type Fate = "written" | "not written" | "unknown"
+export type RecordedWriteOutcome = "written" | "not written" | "unknown"
 
 /** An error that is not known says nothing, even where the history calls it `fail`. */
-export function fateOf({ event, request }: Line<KafkaEvent>): Fate {
+export function classifyWrite({ event, request }: HistoryLine<KafkaEvent>): RecordedWriteOutcome {
   if (event.type === "ok") return "written"
-  const meaning = event.error ? meaningOf(event.error) : "refused"
+  const meaning = event.error ? classifyError(event.error) : "refused"
   if (meaning === "duplicate") return "written"
   const isRefused = meaning === "refused" || (meaning === "moved" && isAnsweredAtOnce(request?.event))
   return isRefused && event.type !== "info" ? "not written" : "unknown"
 }
 
 /** Whether the text names an error of Kafka or of a common client. */
-export const isKnownError = (text: string): boolean => meaningOf(text) !== undefined
+export const isKnownError = (text: string): boolean => classifyError(text) !== undefined
 
 /**
  * With acks=all the leader appends first and waits then. If it loses its leadership meanwhile, it answers

@@ -1,6 +1,6 @@
 import { type KafkaEvent, kafkaEvents } from "./events.ts"
 import { visiblePartition } from "./model/partition.ts"
-import type { Rules } from "./model/state.ts"
+import type { VisiblePartitionRules } from "./model/state.ts"
 import { partitionObserver } from "./observer.ts"
 import { kafkaSettings } from "./settings.ts"
 
@@ -8,7 +8,9 @@ import { kafkaSettings } from "./settings.ts"
 export const kafkaDefinition = {
   ...kafkaEvents,
   end: { process: "", type: "event", f: "end" } as KafkaEvent,
-  settings: kafkaSettings.transform((given): Rules => ({ ...given, compaction: given.compaction ?? given.gaps })),
+  settings: kafkaSettings.transform(
+    (given): VisiblePartitionRules => ({ ...given, compaction: given.compaction ?? given.gaps }),
+  ),
   model: visiblePartition,
   observer: partitionObserver,
 }

@@ -1,6 +1,6 @@
 import * as z from "zod"
-import { common, count, label, longId, type Operations, value } from "../read/event-fields.ts"
-import type { Events } from "../read/event-reader.ts"
+import { common, count, label, longId, type OperationSchemas, value } from "../read/event-fields.ts"
+import type { EventSchemas } from "../read/event-reader.ts"
 import type { HistoryEvent } from "../read/line.ts"
 
 /** A partition as Kafka's tools write it: `orders-0`. */
@@ -56,21 +56,21 @@ const produceRequest = common
     path: ["value"],
     message: "expected a value, or a batch as values, and both are missing",
   })
-const offsetAnswer = common.extend({ offset })
-const produceAnswer = offsetAnswer.extend({
+const offsetResponse = common.extend({ offset })
+const produceResponse = offsetResponse.extend({
   ifCommitted: z.boolean().optional().meta({
     description: "The acknowledgement counts only if the transaction turns out to be committed.",
   }),
 })
 
 const fetchRequest = common.extend({ partition, offset: count, final, isolation: isolation.optional() })
-const fetchAnswer = common.extend({ records: z.array(record).optional(), highWatermark: offset })
+const fetchResponse = common.extend({ records: z.array(record).optional(), highWatermark: offset })
 
 const offsetsRequest = common.extend({ partition, at: end })
 const topicRequest = common.extend({ topic: label })
 
 const metadataRequest = common.extend({ topics: z.array(label).optional() })
-const metadataAnswer = common.extend({
+const metadataResponse = common.extend({
   topics: z
     .array(
       z.looseObject({
@@ -99,7 +99,7 @@ const pollRequest = common.extend({
       "The client had the response before it sent the commit of its open transaction, regardless of line order.",
   }),
 })
-const pollAnswer = common.extend({ polled: z.record(partition, z.array(record)).optional() })
+const pollResponse = common.extend({ polled: z.record(partition, z.array(record)).optional() })
 const assigned = partitions.extend({
   group: label.optional(),
   generation: z.int().optional(),
@@ -108,7 +108,7 @@ const assigned = partitions.extend({
 
 const commitOffsetsRequest = common.extend({ group: label, partition, offset: count })
 const committedRequest = common.extend({ group: label, partition, final })
-const committedAnswer = common.extend({
+const committedResponse = common.extend({
   offset: z.int().min(-1).optional().meta({ description: "-1 if the group has no committed offset." }),
 })
 
@@ -121,22 +121,22 @@ const addedOperations = {
   abort: plain,
   "send-offsets": { request: commitOffsetsRequest.extend({ transactionalId }), answer: common },
   "commit-offsets": { request: commitOffsetsRequest, answer: common },
-  committed: { request: committedRequest, answer: committedAnswer },
+  committed: { request: committedRequest, answer: committedResponse },
   assign: { request: partitions, answer: common },
   subscribe: { request: subscribeRequest, answer: common },
   seek: { request: seekRequest, answer: common },
-  poll: { request: pollRequest, answer: pollAnswer },
-} as const satisfies Operations
+  poll: { request: pollRequest, answer: pollResponse },
+} as const satisfies OperationSchemas
 
 const notices = { assigned, revoked: partitions, lost: partitions }
 
 /** What a history can show of Kafka's clients. */
 export const kafkaEvents = {
   operations: {
-    produce: { request: produceRequest, answer: produceAnswer },
-    fetch: { request: fetchRequest, answer: fetchAnswer },
-    offsets: { request: offsetsRequest, answer: offsetAnswer },
-    metadata: { request: metadataRequest, answer: metadataAnswer },
+    produce: { request: produceRequest, answer: produceResponse },
+    fetch: { request: fetchRequest, answer: fetchResponse },
+    offsets: { request: offsetsRequest, answer: offsetResponse },
+    metadata: { request: metadataRequest, answer: metadataResponse },
     "epoch-end": { request: epochEndRequest, answer: common },
     "init-producer": { request: initRequest, answer: common },
     "create-topic": { request: topicRequest, answer: common },
@@ -153,20 +153,20 @@ export const kafkaEvents = {
     "isolation",
     "transactionalId",
   ],
-} as const satisfies Events
+} as const satisfies EventSchemas
 
 type Fields = z.infer<typeof produceRequest> &
-  z.infer<typeof produceAnswer> &
+  z.infer<typeof produceResponse> &
   z.infer<typeof fetchRequest> &
-  z.infer<typeof fetchAnswer> &
+  z.infer<typeof fetchResponse> &
   z.infer<typeof offsetsRequest> &
   z.infer<typeof initRequest> &
   z.infer<typeof pollRequest> &
-  z.infer<typeof pollAnswer> &
+  z.infer<typeof pollResponse> &
   z.infer<typeof assigned> &
   z.infer<typeof topicRequest> & { readonly topics: readonly Topic[] }
 
-type Topic = NonNullable<z.infer<typeof metadataAnswer>["topics"]>[number]
+type Topic = NonNullable<z.infer<typeof metadataResponse>["topics"]>[number]
 
 /** An event with the fields of its operation; those of others are absent. */
 export type KafkaEvent = HistoryEvent & Partial<Fields>

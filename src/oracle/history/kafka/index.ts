@@ -1,11 +1,11 @@
-import type { JudgedSystem } from "../judged-system.ts"
+import type { HistorySystem } from "../judged-system.ts"
 import { newKafkaChecker } from "./checker/index.ts"
 import { type KafkaEvent, kafkaEvents } from "./events.ts"
 import { type KafkaSettings, kafkaSettings } from "./settings.ts"
 import { textOf } from "./text.ts"
 
 /** Histories of Kafka and of what speaks its protocol. */
-export const kafkaHistories: JudgedSystem<KafkaEvent, KafkaSettings> = {
+export const kafkaHistories: HistorySystem<KafkaEvent, KafkaSettings> = {
   name: "kafka",
   ...kafkaEvents,
   settings: kafkaSettings,

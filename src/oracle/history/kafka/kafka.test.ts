@@ -112,10 +112,10 @@ test("a record is read once, unless producers may send it twice", () => {
 
 test("a record that producers sent twice may be read before its answer, and at both offsets", () => {
   const retries = { retries: true }
-  const early = (answer: Fields) => [
+  const early = (response: Fields) => [
     asks("ann", { f: "produce", value: "r0" }),
     ...reads("bob", ["r0"]),
-    gets("ann", answer),
+    gets("ann", response),
   ]
   expect(judged(retries, early({ offset: 0 }), reads("bob", ["r0"], final)).verdict).toBe("allowed")
   expect(judged(retries, early({}), reads("bob", ["r0"], final)).verdict).toBe("allowed")
@@ -172,18 +172,20 @@ test("partitions are judged by themselves, and an answer may lack its offset", (
 })
 
 test("two brokers cannot name different leaders for one epoch", () => {
-  const says = (process: string, leader: number, epoch: number) => [
+  const message = (process: string, leader: number, epoch: number) => [
     asks(process, { f: "metadata" }),
     gets(process, { topics: [{ name: "orders", partitions: [{ partition: 0, leader, epoch }] }] }),
   ]
-  expect(verdict(says("ann", 1, 3), says("bob", 2, 4), says("ann", 1, 3), says("bob", -1, 4))).toBe("allowed")
-  expect(judged({}, says("ann", 1, 3), says("bob", 2, 3)).violation).toMatchObject({
+  expect(verdict(message("ann", 1, 3), message("bob", 2, 4), message("ann", 1, 3), message("bob", -1, 4))).toBe(
+    "allowed",
+  )
+  expect(judged({}, message("ann", 1, 3), message("bob", 2, 3)).violation).toMatchObject({
     promise: { name: "one-leader-per-epoch" },
     allowed: ["leader 1 in epoch 3"],
     matters: [{ answer: "orders-0 has leader 1 in epoch 3" }, { answer: "orders-0 has leader 2 in epoch 3" }],
   })
   const recreated = [asks("ann", { f: "delete-topic", topic: "orders" }), gets("ann", {})]
-  expect(verdict(says("ann", 1, 3), recreated, says("bob", 2, 3))).toBe("allowed")
+  expect(verdict(message("ann", 1, 3), recreated, message("bob", 2, 3))).toBe("allowed")
 })
 
 test("a log does not go back to an earlier epoch", () => {

@@ -1,14 +1,14 @@
 import type { Step } from "../../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
-import type { Line } from "../read/line.ts"
-import { fateOf } from "./answers.ts"
+import type { HistoryLine } from "../read/line.ts"
+import { classifyWrite } from "./answers.ts"
 import { type KafkaEvent, valuesOf } from "./events.ts"
 import { begins } from "./model/producing.ts"
-import { type Fetched, lengthFor, shown } from "./model/reading.ts"
-import type { Log, Partition, Produce, Rules } from "./model/state.ts"
+import { lengthFor, mergeRead, type VisibleFetch } from "./model/reading.ts"
+import type { VisibleLog, VisiblePartition, VisiblePartitionRules, VisibleProduce } from "./model/state.ts"
 import { isWritten } from "./model/writing.ts"
 
-type KafkaLine = Line<KafkaEvent>
+type KafkaLine = HistoryLine<KafkaEvent>
 
 /**
  * How the lines about one partition are steps of the visible model. With gaps, other producers or retries, a record whose
@@ -16,13 +16,15 @@ type KafkaLine = Line<KafkaEvent>
  * `offsetsMax` on.
  */
 export function partitionObserver(
-  rules: Rules,
+  rules: VisiblePartitionRules,
   partition: string,
   offsetsMax = Number.POSITIVE_INFINITY,
-): Observer<Partition, KafkaLine> {
+): Observer<VisiblePartition, KafkaLine> {
   return {
     shows: (line, state) =>
-      line.request === undefined ? stepOfRequest(line, partition) : stepsOfAnswer(line, line.request, state, partition),
+      line.request === undefined
+        ? requestToSteps(line, partition)
+        : responseToSteps(line, line.request, state, partition),
     *hidden(line, state) {
       yield { action: "DeleteTopic", choice: null }
       for (const [log, entries] of state.logs.entries())
@@ -38,39 +40,40 @@ export function partitionObserver(
 
 const only = (action: string, choice: unknown = null): readonly Step[] => [{ action, choice }]
 
-function stepOfRequest(line: KafkaLine, partition: string): readonly Step[] | undefined {
+function requestToSteps(line: KafkaLine, partition: string): readonly Step[] | undefined {
   const { event } = line
   if (event.f === "end") return only("End")
   if (deletes(event, partition)) return only("RequestDeletion", 1)
   if (event.partition !== partition) return undefined
-  if (event.f === "produce") return only("Produce", produceOf(line))
+  if (event.f === "produce") return only("Produce", toProduce(line))
   return event.f === "fetch" && event.final ? only("ReadFinally", line.number) : undefined
 }
 
-function stepsOfAnswer(
+function responseToSteps(
   line: KafkaLine,
   { number: id, event: request }: KafkaLine,
-  { logs }: Partition,
+  { logs }: VisiblePartition,
   partition: string,
 ): readonly Step[] | undefined {
   const { event } = line
   const fromAnyLog = (action: string, choice: object): readonly Step[] =>
     logs.map((_, log) => ({ action, choice: { ...choice, log } }))
-  if (deletes(request, partition)) return fateOf(line) === "not written" ? only("RequestDeletion", -1) : undefined
+  if (deletes(request, partition))
+    return classifyWrite(line) === "not written" ? only("RequestDeletion", -1) : undefined
   if (request.f === "metadata") return leaderNamed(event, partition)
   if (request.partition !== partition) return undefined
-  const fetched = fetchedBy(line)
+  const fetched = toFetchResult(line)
   if (fetched !== undefined) return fromAnyLog("Fetched", fetched)
   if (request.f !== "produce" || request.acks === "0") return undefined
-  if (fateOf(line) === "written") return fromAnyLog("Acknowledged", { id, offset: event.offset ?? null })
-  return fateOf(line) === "not written" ? only("Refused", id) : undefined
+  if (classifyWrite(line) === "written") return fromAnyLog("Acknowledged", { id, offset: event.offset ?? null })
+  return classifyWrite(line) === "not written" ? only("Refused", id) : undefined
 }
 
 const deletes = ({ f, topic }: KafkaEvent, partition: string): boolean =>
   f === "delete-topic" && partition.replace(/-\d+$/, "") === topic
 
 /** A producer without idempotence sends -1 for its numbers. */
-function produceOf({ number, event }: KafkaLine): Produce {
+function toProduce({ number, event }: KafkaLine): VisibleProduce {
   const { acks = "all", producer, sequence = -1 } = event
   const isNumbered = producer !== undefined && Number(producer.id) >= 0 && sequence >= 0
   const numbers = isNumbered ? { producer: producer.id, epoch: producer.epoch, sequence } : null
@@ -85,7 +88,7 @@ function leaderNamed({ type, topics = [] }: KafkaEvent, part: string): readonly 
 }
 
 /** What a consumer learns from a response. The latest offset is the high watermark. */
-function fetchedBy({ event, request }: KafkaLine): Fetched | undefined {
+function toFetchResult({ event, request }: KafkaLine): VisibleFetch | undefined {
   if (request === undefined || event.type !== "ok") return undefined
   const id = request.number
   const { f, at, offset = 0, final = false } = request.event
@@ -97,11 +100,11 @@ function fetchedBy({ event, request }: KafkaLine): Fetched | undefined {
 }
 
 /** Whether a log is too short for a line, and can still grow to fit it. Every other write can wait for a later line. */
-function needsMore(line: KafkaLine, log: Log, rules: Rules): boolean {
-  const fetched = fetchedBy(line)
-  if (fetched !== undefined) return log.length < lengthFor(fetched) && shown(log, fetched, rules) !== undefined
+function needsMore(line: KafkaLine, log: VisibleLog, rules: VisiblePartitionRules): boolean {
+  const fetched = toFetchResult(line)
+  if (fetched !== undefined) return log.length < lengthFor(fetched) && mergeRead(log, fetched, rules) !== undefined
   const { event, request } = line
-  if (request?.event.f !== "produce" || request.event.acks !== "all" || fateOf(line) !== "written") return false
-  const batch = produceOf(request)
+  if (request?.event.f !== "produce" || request.event.acks !== "all" || classifyWrite(line) !== "written") return false
+  const batch = toProduce(request)
   return event.offset === undefined ? !log.some((one) => begins(one, batch)) : log.length <= event.offset
 }

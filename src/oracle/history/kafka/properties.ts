@@ -27,10 +27,10 @@ export const properties = {
   "processed-once": "Each input that a group has processed in transactions has exactly one visible output.",
 } as const
 
-export type PropertyName = keyof typeof properties
+export type KafkaHistoryProperty = keyof typeof properties
 
 /** The anomalies that make a test of `jepsen.tests.kafka` invalid. */
-export type Anomaly =
+export type JepsenAnomaly =
   | "duplicate"
   | "inconsistent-offsets"
   | "lost-write"

@@ -34,4 +34,4 @@ export const common = z.looseObject({
 })
 
 /** The fields of each operation: those of the request, and those of its response. A response may lack any of them. */
-export type Operations = Readonly<Record<string, { readonly request: z.ZodType; readonly answer: z.ZodType }>>
+export type OperationSchemas = Readonly<Record<string, { readonly request: z.ZodType; readonly answer: z.ZodType }>>

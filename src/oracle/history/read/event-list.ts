@@ -1,18 +1,18 @@
 import { QuorateError } from "../../../support/errors.ts"
 import type { NumberedEvent } from "./history.ts"
-import { BadText } from "./limits.ts"
-import type { Syntax } from "./syntax.ts"
-import { windowsOver } from "./text-window.ts"
+import { HistorySyntaxError } from "./limits.ts"
+import type { HistorySyntax } from "./syntax.ts"
+import { slideWindow } from "./text-window.ts"
 
 /** The events of a text that is one list, which is never in memory as a whole. They are counted from 1. */
-export function* eventsOfList(pieces: Iterable<string>, name: string, syntax: Syntax): Iterable<NumberedEvent> {
+export function* readEventList(pieces: Iterable<string>, name: string, syntax: HistorySyntax): Iterable<NumberedEvent> {
   let number = 0
   let place: "before" | "within" | "after" = "before"
   try {
-    for (const window of windowsOver(pieces)) {
+    for (const window of slideWindow(pieces)) {
       const { text } = window
       for (let at = syntax.skip(text, 0); at < text.length; at = syntax.skip(text, window.used)) {
-        if (place === "after") throw new BadText("more follows after its end")
+        if (place === "after") throw new HistorySyntaxError("more follows after its end")
         if (place === "before" || text[at] === "]" || text[at] === ")") {
           place = place === "before" ? "within" : "after"
           window.used = at + 1
@@ -26,15 +26,15 @@ export function* eventsOfList(pieces: Iterable<string>, name: string, syntax: Sy
       }
     }
     if (place !== "after")
-      throw new BadText("it has no end; write one event per line, so that a truncated file can be read")
+      throw new HistorySyntaxError("it has no end; write one event per line, so that a truncated file can be read")
   } catch (error) {
-    if (!(error instanceof BadText)) throw error
-    const says = `expected a list with one ${syntax.event} for each event: ${error.message}`
-    throw new QuorateError("BAD_HISTORY", `${name}: ${says} (at event ${number + 1})`, { cause: error })
+    if (!(error instanceof HistorySyntaxError)) throw error
+    const message = `expected a list with one ${syntax.event} for each event: ${error.message}`
+    throw new QuorateError("BAD_HISTORY", `${name}: ${message} (at event ${number + 1})`, { cause: error })
   }
 }
 
-function afterSeparator({ separator, skip }: Syntax, text: string, at: number): number {
-  if (!text.startsWith(separator, at)) throw new BadText("a comma is missing")
+function afterSeparator({ separator, skip }: HistorySyntax, text: string, at: number): number {
+  if (!text.startsWith(separator, at)) throw new HistorySyntaxError("a comma is missing")
   return skip(text, at + separator.length)
 }

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { z } from "zod"
 import { common, count, label, longId, value } from "./event-fields.ts"
-import { type Events, newEventReader } from "./event-reader.ts"
+import { type EventSchemas, newEventReader } from "./event-reader.ts"
 
 const stat = z.looseObject({ size: count.optional(), age: count.optional() })
-const system: Events = {
+const system: EventSchemas = {
   operations: {
     put: {
       request: common.extend({ value, owner: longId.optional() }),
@@ -90,8 +90,8 @@ test.each([
 
 test("an answer belongs to the newest open request that fits", () => {
   const requests = [{ ...put, op: 1 }, { ...poll, op: 1 }, { ...put, op: 2 }, put, poll, { ...put, process: 2 }]
-  const answers = [{ op: 2 }, { op: 1, f: "put" }, { f: "put" }, {}, {}].map((one) => ({ type: "ok", ...one }))
-  const { lines } = read(...requests, ...answers)
+  const responses = [{ op: 2 }, { op: 1, f: "put" }, { f: "put" }, {}, {}].map((one) => ({ type: "ok", ...one }))
+  const { lines } = read(...requests, ...responses)
   expect(lines.flatMap(({ request }) => request?.number ?? [])).toEqual([4, 2, 5, 6, 3])
-  expect(() => read(...requests, ...answers, { type: "ok", op: 1 })).toThrow("process 1 has none (with op 1)")
+  expect(() => read(...requests, ...responses, { type: "ok", op: 1 })).toThrow("process 1 has none (with op 1)")
 })

@@ -1,12 +1,12 @@
 import * as z from "zod"
 import { findNearest, formatSuggestion } from "../../../support/nearest.ts"
-import { common, label, type Operations } from "./event-fields.ts"
+import { common, label, type OperationSchemas } from "./event-fields.ts"
 import { newFieldReader } from "./field-reader.ts"
 import { badHistory, type History, type LeftOut } from "./history.ts"
-import type { HistoryEvent, Line } from "./line.ts"
-import { newNearMisses } from "./near-misses.ts"
+import type { HistoryEvent, HistoryLine } from "./line.ts"
+import { newTypoDetector } from "./near-misses.ts"
 import { newOpenRequests } from "./open-requests.ts"
-import { newUnused } from "./unused.ts"
+import { newUnusedCounter } from "./unused.ts"
 
 /** What tells how to read the rest of an event. */
 const kind = z.object({
@@ -21,7 +21,7 @@ type Data = Readonly<Record<string, unknown>>
 const isLabel = (data: unknown): boolean => typeof data === "string" || Number.isSafeInteger(data)
 
 /** The kind of the usual event, for which the schema would take as long as all the judging. */
-function plainKindOf(data: unknown): Kind | undefined {
+function readPlainKind(data: unknown): Kind | undefined {
   const { process, type, f, op } = (data ?? {}) as Data
   if (type !== "invoke" && type !== "ok") return undefined
   if (!isLabel(process) || (op !== undefined && !isLabel(op)) || (f !== undefined && typeof f !== "string"))
@@ -30,8 +30,8 @@ function plainKindOf(data: unknown): Kind | undefined {
 }
 
 /** The events of a system. */
-export interface Events {
-  readonly operations: Operations
+export interface EventSchemas {
+  readonly operations: OperationSchemas
   /** What a client learns without a request, in events of type `event`. */
   readonly notices: Readonly<Record<string, z.ZodType>>
   /**
@@ -47,7 +47,7 @@ export interface EventReader<E extends HistoryEvent> {
    * Returns nothing for a note or an operation that is not judged, and two lines for a response that repeats its request: a
    * request that was answered at once. Fails with BAD_HISTORY where the event is wrong.
    */
-  read(data: unknown, number: number): readonly Line<E>[]
+  read(data: unknown, number: number): readonly HistoryLine<E>[]
   /** The operations that are not judged. */
   leftOut(): readonly LeftOut[]
   /** Whether a name was nearly a known one. */
@@ -57,13 +57,13 @@ export interface EventReader<E extends HistoryEvent> {
 }
 
 export function newEventReader<E extends HistoryEvent>(
-  { operations, notices, added = [] }: Events,
+  { operations, notices, added = [] }: EventSchemas,
   history: Pick<History, "name" | "counts">,
-  mends = false,
+  fixesTypos = false,
 ): EventReader<E> {
   const open = newOpenRequests<E>()
-  const unused = newUnused()
-  const misses = newNearMisses({ operations, notices }, unused, mends)
+  const unused = newUnusedCounter()
+  const misses = newTypoDetector({ operations, notices }, unused, fixesTypos)
   const fields = newFieldReader(added, history, unused, misses.fields)
   /** Only a name of the first release can be misspelt. An older history may have any other name. */
   const released = Object.keys(operations).filter((f) => !added.includes(f))
@@ -74,7 +74,7 @@ export function newEventReader<E extends HistoryEvent>(
     throw badHistory(history, number, `f: expected ${what}${found}`)
   }
 
-  function notice(data: Data, { f }: Kind, number: number): readonly Line<E>[] {
+  function notice(data: Data, { f }: Kind, number: number): readonly HistoryLine<E>[] {
     const schema = named(notices, f)
     if (f === undefined || schema === undefined) return refuseName(f, Object.keys(notices), "an event", number)
     const event = fields.tolerantly(schema, data, number, f, "event") as E | undefined
@@ -82,7 +82,7 @@ export function newEventReader<E extends HistoryEvent>(
   }
 
   /** The fields of a request; nothing if it is not judged. */
-  function requestIn(data: Data, f: string | undefined, number: number): E | undefined {
+  function readRequest(data: Data, f: string | undefined, number: number): E | undefined {
     if (f === undefined) return refuseName(f, released, "an operation", number)
     const schema = named(operations, f)?.request
     if (schema !== undefined) return fields.tolerantly(schema, data, number, f, "request") as E | undefined
@@ -95,17 +95,22 @@ export function newEventReader<E extends HistoryEvent>(
     return undefined
   }
 
-  function request(data: Data, given: Kind, number: number): readonly Line<E>[] {
-    const event = requestIn(data, given.f, number)
+  function request(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
+    const event = readRequest(data, given.f, number)
     const line = { number, event: event ?? (given as E) }
     open.add(line, event !== undefined)
     return event === undefined ? [] : [line]
   }
 
   /** A response that does not fit says as little as none. */
-  function answerTo(request: Line<E>, data: Data, { process, type, op }: Kind, number: number): Line<E> {
+  function readResponseTo(
+    request: HistoryLine<E>,
+    data: Data,
+    { process, type, op }: Kind,
+    number: number,
+  ): HistoryLine<E> {
     const { f } = request.event
-    const { answer } = operations[f] as Operations[string]
+    const { answer } = operations[f] as OperationSchemas[string]
     const event = (fields.tolerantly(answer, data, number, f, "response") ?? { process, type: "info", op }) as Data
     if (data.value === null && type === "ok" && Object.hasOwn(event, "value") && event.value === undefined)
       unused.add(`the value null of ${f}`, "response", () => nullIsNoValue)
@@ -114,35 +119,35 @@ export function newEventReader<E extends HistoryEvent>(
   }
 
   /** For recorders that write one line for an operation. A version is that of the response. */
-  function wholeOperation(data: Data, given: Kind, number: number): readonly Line<E>[] {
+  function readWholeOperation(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
     const { process, f, op } = given
     const refuse = (): never => {
       const what = [f, op === undefined ? undefined : `with op ${op}`].filter((one) => one !== undefined).join(" ")
-      const says = `expected a response to an open request, and process ${process} has none${what && ` (${what})`}`
-      throw badHistory(history, number, says)
+      const message = `expected a response to an open request, and process ${process} has none${what && ` (${what})`}`
+      throw badHistory(history, number, message)
     }
     const schema = named(operations, f)?.request ?? refuse()
     const { version: _, ...rest } = data
     const repeated = { ...rest, type: "invoke", error: undefined }
     const event = fields.tolerantly(schema, repeated, number, f as string, "request", refuse) as E | undefined
     const line = event && { number, event }
-    return line === undefined ? [] : [line, answerTo(line, data, given, number)]
+    return line === undefined ? [] : [line, readResponseTo(line, data, given, number)]
   }
 
-  function answer(data: Data, given: Kind, number: number): readonly Line<E>[] {
+  function answer(data: Data, given: Kind, number: number): readonly HistoryLine<E>[] {
     const asked = open.take(given.process, given.f, given.op)
-    if (asked === undefined) return wholeOperation(data, given, number)
-    return asked.isJudged ? [answerTo(asked.line, data, given, number)] : []
+    if (asked === undefined) return readWholeOperation(data, given, number)
+    return asked.isJudged ? [readResponseTo(asked.line, data, given, number)] : []
   }
 
   return {
     read(data, number) {
-      const given = plainKindOf(data) ?? fields.strictly(kind, data, number)
+      const given = readPlainKind(data) ?? fields.strictly(kind, data, number)
       if (given.type === "note") return []
       if (given.process === undefined)
         throw badHistory(history, number, "process: expected a number or a name, and it is missing")
       const read = given.type === "invoke" ? request : given.type === "event" ? notice : answer
-      const f = mends && given.f !== undefined ? misses.operation(given.f) : undefined
+      const f = fixesTypos && given.f !== undefined ? misses.operation(given.f) : undefined
       if (f !== undefined) return read({ ...(data as Data), f }, { ...given, f } as Kind, number)
       return read(data as Data, given as Kind, number)
     },

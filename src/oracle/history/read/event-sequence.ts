@@ -1,8 +1,8 @@
 import { QuorateError } from "../../../support/errors.ts"
 import type { NumberedEvent } from "./history.ts"
-import { BadText } from "./limits.ts"
-import type { Syntax } from "./syntax.ts"
-import { windowsOver } from "./text-window.ts"
+import { HistorySyntaxError } from "./limits.ts"
+import type { HistorySyntax } from "./syntax.ts"
+import { slideWindow } from "./text-window.ts"
 
 /** An event may span lines or share one, so several can have the same `line`. No two have the same `number`. */
 interface PlacedEvent extends NumberedEvent {
@@ -10,10 +10,10 @@ interface PlacedEvent extends NumberedEvent {
 }
 
 /** The events of a text in which they follow each other. The last one is left out if it was cut off. */
-export function* eventsInSequence(
+export function* readEventSequence(
   pieces: Iterable<string>,
   name: string,
-  syntax: Syntax,
+  syntax: HistorySyntax,
   onCutOff: (line: number) => void,
 ): Iterable<PlacedEvent> {
   /** The line at the end of the last event, and the one at the start of the next. */
@@ -21,7 +21,7 @@ export function* eventsInSequence(
   let line = 1
   let number = 0
   try {
-    for (const window of windowsOver(pieces)) {
+    for (const window of slideWindow(pieces)) {
       const { text, isLast } = window
       const linesUpTo = newLineCounter(text)
       for (let at = syntax.skip(text, 0); at < text.length; at = syntax.skip(text, window.used)) {
@@ -36,15 +36,15 @@ export function* eventsInSequence(
       }
     }
   } catch (error) {
-    if (!(error instanceof BadText)) throw error
-    const says = `expected one ${syntax.event} per line: ${error.message}`
-    throw new QuorateError("BAD_HISTORY", `${name}:${line}: ${says}`, { cause: error })
+    if (!(error instanceof HistorySyntaxError)) throw error
+    const message = `expected one ${syntax.event} per line: ${error.message}`
+    throw new QuorateError("BAD_HISTORY", `${name}:${line}: ${message}`, { cause: error })
   }
 }
 
 /** A missing bracket makes all later events a part of one. That must not pass for a file that was cut off. */
 function cutLine(rest: string, line: number): number {
-  if (/\n[{#]/.test(rest)) throw new BadText("a bracket or a string is not closed")
+  if (/\n[{#]/.test(rest)) throw new HistorySyntaxError("a bracket or a string is not closed")
   return line
 }
 

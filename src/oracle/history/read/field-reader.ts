@@ -1,8 +1,8 @@
 import type * as z from "zod"
-import { parsedFields } from "./fields.ts"
+import { parseFields } from "./fields.ts"
 import { badHistory, type History } from "./history.ts"
-import { type Misfit, without } from "./misfit.ts"
-import type { Unused } from "./unused.ts"
+import { type SchemaMismatch, without } from "./misfit.ts"
+import type { UnusedInputCounter } from "./unused.ts"
 
 /** Reads the fields of events, and decides what becomes of those that do not fit. */
 export interface FieldReader {
@@ -17,19 +17,19 @@ export interface FieldReader {
   firstMisfit(): number
 }
 
-type Unit = Parameters<Unused["add"]>[1]
+type Unit = Parameters<UnusedInputCounter["add"]>[1]
 
 export function newFieldReader(
   added: readonly string[],
   history: Pick<History, "name" | "counts">,
-  unused: Unused,
+  unused: UnusedInputCounter,
   respelt: (data: Readonly<Record<string, unknown>>, f: string, schema: z.ZodType) => unknown,
 ): FieldReader {
   const addedNames = new Set(added)
   let usesAdded = false
   let firstMisfit = Number.POSITIVE_INFINITY
 
-  function leaveOut(what: string, unit: Unit, number: number, { says }: Misfit): undefined {
+  function leaveOut(what: string, unit: Unit, number: number, { says }: SchemaMismatch): undefined {
     firstMisfit = Math.min(firstMisfit, number)
     const place = history.counts === "events" ? "Event" : "Line"
     unused.add(what, unit, () => `${place} ${number} does not fit the format: ${says()}.`)
@@ -38,13 +38,13 @@ export function newFieldReader(
   return {
     firstMisfit: () => (usesAdded ? firstMisfit : Number.POSITIVE_INFINITY),
     strictly(schema, data, number) {
-      const parsed = parsedFields(schema, data)
+      const parsed = parseFields(schema, data)
       if (parsed.success) return parsed.data
       throw badHistory(history, number, parsed.says())
     },
     tolerantly: function tolerantly(schema, given, number, f, unit, refuse): unknown {
       const data = respelt(given as Record<string, unknown>, f, schema)
-      const parsed = parsedFields(schema, data)
+      const parsed = parseFields(schema, data)
       usesAdded ||= parsed.success && addedNames.has(f)
       if (parsed.success) return parsed.data
       if (added.includes(f)) return leaveOut(f, unit, number, parsed)

@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, statSync } from "node:fs"
 import { isNativeError } from "node:util/types"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError, readSome } from "../../../support/file.ts"
-import { spooled } from "./spool.ts"
+import { spool } from "./spool.ts"
 
 const pieceBytes = 2 ** 16
 
@@ -10,15 +10,15 @@ const pieceBytes = 2 ** 16
  * The bytes of a file, a pipe, or standard input as `-`, piece by piece. Each call of the result begins at the start.
  * `onWait` is called again and again while a pipe has nothing to give.
  */
-export function bytesOfFile(path: string, onWait: () => void): () => Iterable<Uint8Array> {
+export function readFileBytes(path: string, onWait: () => void): () => Iterable<Uint8Array> {
   const stat = path === "-" ? undefined : attempt(path, () => statSync(path))
   if (stat?.isDirectory()) throw new QuorateError("FILE", `${path}: expected a file, found a folder; name a file in it`)
   const read = (): Iterable<Uint8Array> => pieces(path, onWait)
-  return stat?.isFile() ? read : spooled(read())
+  return stat?.isFile() ? read : spool(read())
 }
 
 function* pieces(path: string, onWait: () => void): Iterable<Uint8Array> {
-  const file = path === "-" ? 0 : attempt(path, () => opened(path))
+  const file = path === "-" ? 0 : attempt(path, () => openFile(path))
   try {
     // Two bytes show the compression and the encoding, and a pipe may give them one by one.
     for (let least = 2; ; least = 1) {
@@ -38,7 +38,7 @@ function* pieces(path: string, onWait: () => void): Iterable<Uint8Array> {
 }
 
 /** A pipe is opened twice: the first time waits for its writer, and the second makes reads that do not block. */
-function opened(path: string): number {
+function openFile(path: string): number {
   const file = openSync(path, "r")
   if (!fstatSync(file).isFIFO()) return file
   try {

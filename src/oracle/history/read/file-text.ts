@@ -1,9 +1,9 @@
 import { isAscii } from "node:buffer"
 import { TextDecoder } from "node:util"
 import { detectEncoding } from "../../../support/encoding.ts"
-import { bytesOfFile } from "./file-bytes.ts"
-import { unpacked, verify } from "./gunzip.ts"
-import { BadText, ReadingStopped } from "./limits.ts"
+import { readFileBytes } from "./file-bytes.ts"
+import { decompress, verify } from "./gunzip.ts"
+import { HistorySyntaxError, ReadingStoppedError } from "./limits.ts"
 
 export interface FileText {
   /** The text from its start, piece by piece, with lines that end in LF. */
@@ -12,14 +12,14 @@ export interface FileText {
   verify(): void
 }
 
-export function textOfFile(path: string, name: string, shouldStop: () => boolean): FileText {
+export function readFileText(path: string, name: string, shouldStop: () => boolean): FileText {
   const stopIfAsked = (): void => {
-    if (shouldStop()) throw new ReadingStopped()
+    if (shouldStop()) throw new ReadingStoppedError()
   }
-  const bytes = bytesOfFile(path, stopIfAsked)
+  const bytes = readFileBytes(path, stopIfAsked)
   function* pieces(): Iterable<string> {
     let last = ""
-    for (const text of decoded(unpacked(bytes(), name))) {
+    for (const text of decode(decompress(bytes(), name))) {
       stopIfAsked()
       const isRest = (last === "" && text.startsWith("\ufeff")) || (last === "\r" && text.startsWith("\n"))
       const rest = isRest ? text.slice(1) : text
@@ -30,7 +30,7 @@ export function textOfFile(path: string, name: string, shouldStop: () => boolean
   return { text: pieces, verify: () => verify(bytes, name, stopIfAsked) }
 }
 
-function* decoded(pieces: Iterable<Uint8Array>): Iterable<string> {
+function* decode(pieces: Iterable<Uint8Array>): Iterable<string> {
   let decoder: TextDecoder | undefined
   /** Whether the decoder may hold the first bytes of a character. */
   let isWithin = false
@@ -39,15 +39,15 @@ function* decoded(pieces: Iterable<Uint8Array>): Iterable<string> {
     decoder ??= new TextDecoder(detectEncoding(bytes), { fatal: true, ignoreBOM: true })
     const isPlain = !isWithin && decoder.encoding === "utf-8" && isAscii(bytes)
     isWithin = (bytes.at(-1) ?? 0) > 0x7f
-    const text = isPlain ? bytes.toString("latin1") : decodedBy(decoder, bytes)
+    const text = isPlain ? bytes.toString("latin1") : tryDecode(decoder, bytes)
     // The text before a wrong byte shows its line.
     yield text ?? bytes.toString().split("\ufffd", 1).join("")
-    if (text === undefined) throw new BadText("found text that is not UTF-8; save the file as UTF-8")
+    if (text === undefined) throw new HistorySyntaxError("found text that is not UTF-8; save the file as UTF-8")
   }
-  if (decoder !== undefined && decodedBy(decoder) === undefined) yield "\ufffd"
+  if (decoder !== undefined && tryDecode(decoder) === undefined) yield "\ufffd"
 }
 
-function decodedBy(decoder: TextDecoder, bytes?: Uint8Array): string | undefined {
+function tryDecode(decoder: TextDecoder, bytes?: Uint8Array): string | undefined {
   try {
     return decoder.decode(bytes, { stream: bytes !== undefined })
   } catch {

@@ -20,7 +20,7 @@ const expansion = { max: 200, fromBytes: 2 ** 25 } as const
  * The bytes of a file, unpacked if it is compressed with gzip. It may end too early, as after its writer was killed. Node's
  * own zlib streams only asynchronously.
  */
-export function* unpacked(pieces: Iterable<Uint8Array>, name: string): Iterable<Uint8Array> {
+export function* decompress(pieces: Iterable<Uint8Array>, name: string): Iterable<Uint8Array> {
   let inflate: ((bytes: Uint8Array) => Iterable<Uint8Array>) | undefined
   for (const bytes of pieces) {
     inflate ??= isGzip(bytes) ? newInflater(name) : (same) => [same]
@@ -31,7 +31,7 @@ export function* unpacked(pieces: Iterable<Uint8Array>, name: string): Iterable<
 /** Unpacks all of a compressed file, because its checksum comes last. */
 export function verify(pieces: () => Iterable<Uint8Array>, name: string, onPiece: () => void): void {
   const [first] = pieces()
-  if (first !== undefined && isGzip(first)) for (const _ of unpacked(pieces(), name)) onPiece()
+  if (first !== undefined && isGzip(first)) for (const _ of decompress(pieces(), name)) onPiece()
 }
 
 const isGzip = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b

@@ -1,16 +1,16 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { checkOptionNames } from "../../../support/known-options.ts"
 import { edn, isEdn } from "../jepsen/edn.ts"
-import { jepsenHistory } from "../jepsen/import.ts"
+import { importJepsenHistory } from "../jepsen/import.ts"
 import { isJepsenOperation } from "../jepsen/operation.ts"
-import { eventsOfList } from "./event-list.ts"
-import { eventsInSequence } from "./event-sequence.ts"
-import { textOfFile } from "./file-text.ts"
+import { readEventList } from "./event-list.ts"
+import { readEventSequence } from "./event-sequence.ts"
+import { readFileText } from "./file-text.ts"
 import { type History, historyOfLines, historyWithEnd } from "./history.ts"
 import { json } from "./json.ts"
-import { BadText, ReadingStopped } from "./limits.ts"
-import type { Syntax } from "./syntax.ts"
-import { linesOf, windowsOver } from "./text-window.ts"
+import { HistorySyntaxError, ReadingStoppedError } from "./limits.ts"
+import type { HistorySyntax } from "./syntax.ts"
+import { slideWindow, splitLines } from "./text-window.ts"
 
 /** Who wrote a history: a recorder in our own format, or Jepsen. */
 export const historyFormats = ["quorate", "jepsen"] as const
@@ -34,14 +34,14 @@ export function historyInFile(path: string, options: HistoryFileOptions = {}): H
   if (format !== undefined && !historyFormats.includes(format))
     throw new QuorateError("USAGE", `historyInFile: format: expected ${historyFormats.join(" or ")}, found ${format}`)
   const name = path === "-" ? "standard input" : path
-  const { text, verify } = textOfFile(path, name, shouldStop)
+  const { text, verify } = readFileText(path, name, shouldStop)
   try {
-    const { syntax, isList } = layoutOf(text)
-    const history = { ...(isList ? listIn : sequenceIn)(text, name, syntax), verify }
+    const { syntax, isList } = detectLayout(text)
+    const history = { ...(isList ? openList : openSequence)(text, name, syntax), verify }
     const isJepsen = format === undefined ? syntax === edn || isJepsenOperation(firstOf(history)) : format === "jepsen"
-    return isJepsen ? jepsenHistory(history) : history
+    return isJepsen ? importJepsenHistory(history) : history
   } catch (error) {
-    if (!(error instanceof ReadingStopped)) throw error
+    if (!(error instanceof ReadingStoppedError)) throw error
     return {
       name,
       events: () => {
@@ -52,30 +52,30 @@ export function historyInFile(path: string, options: HistoryFileOptions = {}): H
 }
 
 /** What the start of a text shows. The reader of lines says what is wrong with a text that shows nothing. */
-function layoutOf(text: Text): { readonly syntax: Syntax; readonly isList: boolean } {
+function detectLayout(text: Text): { readonly syntax: HistorySyntax; readonly isList: boolean } {
   let syntax = json
   try {
-    for (const { text: start, isLast } of windowsOver(text())) {
+    for (const { text: start, isLast } of slideWindow(text())) {
       syntax = isEdn(start) ? edn : json
       const rest = start.slice(syntax.skip(start, 0))
       if (isLast || /[^[({\s]/.test(rest)) return { syntax, isList: /^[[(]/.test(rest) }
     }
   } catch (error) {
-    if (!(error instanceof BadText)) throw error
+    if (!(error instanceof HistorySyntaxError)) throw error
   }
   return { syntax, isList: false }
 }
 
-const listIn = (text: Text, name: string, syntax: Syntax): History => ({
+const openList = (text: Text, name: string, syntax: HistorySyntax): History => ({
   name,
   counts: "events",
-  events: () => eventsOfList(text(), name, syntax),
+  events: () => readEventList(text(), name, syntax),
 })
 
-function sequenceIn(text: Text, name: string, syntax: Syntax): History {
-  if (syntax === json) return historyOfLines(name, () => linesOf(text()))
-  const history = historyWithEnd(name, (onCutOff) => eventsInSequence(text(), name, syntax, onCutOff))
-  const [first, second] = eventsInSequence(text(), name, syntax, () => undefined)
+function openSequence(text: Text, name: string, syntax: HistorySyntax): History {
+  if (syntax === json) return historyOfLines(name, () => splitLines(text()))
+  const history = historyWithEnd(name, (onCutOff) => readEventSequence(text(), name, syntax, onCutOff))
+  const [first, second] = readEventSequence(text(), name, syntax, () => undefined)
   return second !== undefined && second.line === first?.line ? { ...history, counts: "events" } : history
 }
 

@@ -1,9 +1,9 @@
 import * as z from "zod"
 import { QuorateError } from "../../../support/errors.ts"
 import { truncateLine } from "../../../support/text.ts"
-import { parsedFields } from "./fields.ts"
-import { eventsOfLines } from "./json-lines.ts"
-import { remembered } from "./remembered.ts"
+import { parseFields } from "./fields.ts"
+import { readEventLines } from "./json-lines.ts"
+import { cacheIterable } from "./remembered.ts"
 
 /** A history as a list of events that can be read several times. The first event is the header. */
 export interface History {
@@ -42,7 +42,7 @@ export const headerSchema = z.looseObject({
   system: z.string(),
   config: z.looseObject({}).default({}),
 })
-export type Header = z.infer<typeof headerSchema>
+export type HistoryHeader = z.infer<typeof headerSchema>
 
 /**
  * Creates a history from events in memory, given as objects or JSON strings. The first event is the header.
@@ -51,11 +51,11 @@ export type Header = z.infer<typeof headerSchema>
  * judgeHistory(historyOf([{ format: "quorate-history/1", system: "kafka" }, ...events]))
  */
 export const historyOf = (events: Iterable<unknown>, name = "history"): History =>
-  historyOfLines(name, remembered(events))
+  historyOfLines(name, cacheIterable(events))
 
 /** The same for lines that can be read again, instead of being kept. */
 export const historyOfLines = (name: string, lines: () => Iterable<unknown>): History =>
-  historyWithEnd(name, (onCutOff, isWanted) => eventsOfLines(lines(), name, onCutOff, isWanted))
+  historyWithEnd(name, (onCutOff, isWanted) => readEventLines(lines(), name, onCutOff, isWanted))
 
 /** A history whose last line may have been cut off. */
 export function historyWithEnd(
@@ -76,17 +76,17 @@ export function historyWithEnd(
 }
 
 /** The place of an event for messages: `history.ndjson:14`. */
-const placeIn = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
+const formatPosition = ({ name, counts }: Pick<History, "name" | "counts">, number: number): string =>
   counts === "events" ? `${name}: event ${number}` : `${name}:${number}`
 
 /** The rejection of a history because of one event. */
 export const badHistory = (history: Pick<History, "name" | "counts">, number: number, says: string): QuorateError =>
-  new QuorateError("BAD_HISTORY", `${placeIn(history, number)}: ${truncateLine(says, 1000)}`)
+  new QuorateError("BAD_HISTORY", `${formatPosition(history, number)}: ${truncateLine(says, 1000)}`)
 
 /** Reads the header, which says what kind of history follows. */
-export function headerOf(history: History): Header {
+export function readHeader(history: History): HistoryHeader {
   for (const { data, number } of history.events()) {
-    const header = parsedFields(headerSchema, data)
+    const header = parseFields(headerSchema, data)
     if (header.success) return header.data
     throw badHistory(history, number, `expected the header of a history: ${header.says()}`)
   }

@@ -1,9 +1,9 @@
-import { BadText, checkSize, limits } from "./limits.ts"
-import type { Syntax } from "./syntax.ts"
+import { checkSize, HistorySyntaxError, limits } from "./limits.ts"
+import type { HistorySyntax } from "./syntax.ts"
 
 const blanks = /\s*/y
 
-export const json: Syntax = {
+export const json: HistorySyntax = {
   event: "JSON object",
   separator: ",",
   skip(text, at) {
@@ -12,35 +12,35 @@ export const json: Syntax = {
     return blanks.lastIndex
   },
   read(text, at) {
-    const end = endOf(text, at)
-    return end === undefined ? undefined : { data: parsed(text.slice(at, end)), end }
+    const end = findEnd(text, at)
+    return end === undefined ? undefined : { data: parseJson(text.slice(at, end)), end }
   },
 }
 
-/** The data in a line of JSON. Throws `BadText` where it is wrong. */
-export function parsedLine(line: string): unknown {
-  if (line.length > 2 * limits.depth) endOf(line, json.skip(line, 0))
-  return parsed(line)
+/** The data in a line of JSON. Throws `HistorySyntaxError` where it is wrong. */
+export function parseLine(line: string): unknown {
+  if (line.length > 2 * limits.depth) findEnd(line, json.skip(line, 0))
+  return parseJson(line)
 }
 
 /** Whether a line ends inside a text, an object or a list. */
 export const isUnclosed = (line: string): boolean =>
-  /^\s*[{["]/.test(line) && endOf(line, json.skip(line, 0)) === undefined
+  /^\s*[{["]/.test(line) && findEnd(line, json.skip(line, 0)) === undefined
 
 /** A whole number that JavaScript may round. Times are only for people, and in nanoseconds they are all this long. */
 const longNumber = /(?<!"time")[:,[]\s*-?\d{16}/
 const textOrLongNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/g
 
-const exactly = (word: string): string =>
+const quoteIfUnsafe = (word: string): string =>
   word.startsWith('"') || Number.isSafeInteger(Number(word)) ? word : `"${word}"`
 
 /** Whole numbers beyond 2^53 become text. */
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     const isExact = !/\d{16}/.test(text) || !longNumber.test(text)
-    return JSON.parse(isExact ? text : text.replace(textOrLongNumber, exactly))
+    return JSON.parse(isExact ? text : text.replace(textOrLongNumber, quoteIfUnsafe))
   } catch (error) {
-    throw new BadText((error as Error).message, { cause: error })
+    throw new HistorySyntaxError((error as Error).message, { cause: error })
   }
 }
 
@@ -54,12 +54,12 @@ const openObject = 0x7b
 const closeObject = 0x7d
 
 /** Where the value that begins at a place ends, going by its brackets. It must keep the limits. */
-function endOf(text: string, from: number): number | undefined {
+function findEnd(text: string, from: number): number | undefined {
   const size = { items: 0, names: 0 }
   let depth = 0
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at)
-    if (code === quote) at = endOfText(text, at)
+    if (code === quote) at = findStringEnd(text, at)
     else if (code === closeList || code === closeObject) {
       if (depth <= 1) return at + depth
       depth -= 1
@@ -75,7 +75,7 @@ function endOf(text: string, from: number): number | undefined {
 }
 
 /** The place of the closing quote. */
-function endOfText(text: string, from: number): number {
+function findStringEnd(text: string, from: number): number {
   let at = from + 1
   while (at < text.length && text.charCodeAt(at) !== quote) at += text.charCodeAt(at) === backslash ? 2 : 1
   return at

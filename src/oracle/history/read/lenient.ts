@@ -3,13 +3,13 @@ import { itemAt, type SchemaShape, shapeOf } from "../../../support/shape.ts"
 import { isMap } from "../../../support/text.ts"
 
 /** Returns the data itself if it needs no correction, and else a copy. */
-type Correction = (data: unknown) => unknown
+type Coercion = (data: unknown) => unknown
 
 /**
  * Corrects two things that recorders write differently, before a schema sees them. Numbers may be text, as clients in
  * JavaScript give offsets. `null` means that a field was not recorded.
  */
-export const correctionFor = (schema: z.ZodType): Correction => correctionOf([shapeOf(schema)], false)
+export const createCoercion = (schema: z.ZodType): Coercion => buildCoercion([shapeOf(schema)], false)
 
 const branchesOf = (shape: SchemaShape): readonly SchemaShape[] =>
   (shape.anyOf ?? shape.oneOf)?.flatMap(branchesOf) ?? [shape]
@@ -18,12 +18,12 @@ const ofType = (shapes: readonly SchemaShape[], ...types: readonly string[]): re
   shapes.filter(({ type }) => [type].flat().some((one) => types.includes(one as string)))
 
 /** For a place where any of these shapes may stand. */
-function correctionOf(alternatives: readonly SchemaShape[], isOptional: boolean): Correction {
+function buildCoercion(alternatives: readonly SchemaShape[], isOptional: boolean): Coercion {
   const shapes = alternatives.flatMap(branchesOf)
   const takesNull = ofType(shapes, "null").length > 0 || (!isOptional && shapes.some(({ type }) => type === undefined))
-  const inText = textCorrection(shapes)
-  const inList = listCorrection(ofType(shapes, "array"))
-  const inMap = mapCorrection(ofType(shapes, "object"))
+  const inText = buildTextCoercion(shapes)
+  const inList = buildListCoercion(ofType(shapes, "array"))
+  const inMap = buildMapCoercion(ofType(shapes, "object"))
   return (data) => {
     if (typeof data === "string") return inText === undefined ? data : inText(data)
     if (typeof data !== "object") return data
@@ -33,7 +33,7 @@ function correctionOf(alternatives: readonly SchemaShape[], isOptional: boolean)
   }
 }
 
-function textCorrection(shapes: readonly SchemaShape[]): ((text: string) => unknown) | undefined {
+function buildTextCoercion(shapes: readonly SchemaShape[]): ((text: string) => unknown) | undefined {
   const texts = ofType(shapes, "string")
   const takesAnyText = texts.some((one) => one.pattern === undefined && one.enum === undefined)
   if (takesAnyText || ofType(shapes, "integer", "number").length === 0) return undefined
@@ -43,10 +43,10 @@ function textCorrection(shapes: readonly SchemaShape[]): ((text: string) => unkn
     !/^-?\d+$/.test(text) || words.includes(text) || patterns.some((one) => one.test(text)) ? text : Number(text)
 }
 
-function listCorrection(shapes: readonly SchemaShape[]): ((list: readonly unknown[]) => unknown) | undefined {
+function buildListCoercion(shapes: readonly SchemaShape[]): ((list: readonly unknown[]) => unknown) | undefined {
   if (shapes.length === 0) return undefined
-  const at = (index: number): Correction =>
-    correctionOf(
+  const at = (index: number): Coercion =>
+    buildCoercion(
       shapes.map((shape) => itemAt(shape, index) ?? {}),
       false,
     )
@@ -56,7 +56,7 @@ function listCorrection(shapes: readonly SchemaShape[]): ((list: readonly unknow
   return (list) => {
     let copy: unknown[] | undefined
     for (let index = 0; index < list.length; index += 1) {
-      const item = (index < length ? (first[index] as Correction) : rest)(list[index])
+      const item = (index < length ? (first[index] as Coercion) : rest)(list[index])
       if (item === list[index]) continue
       copy ??= list.slice()
       copy[index] = item
@@ -65,25 +65,25 @@ function listCorrection(shapes: readonly SchemaShape[]): ((list: readonly unknow
   }
 }
 
-function mapCorrection(
+function buildMapCoercion(
   shapes: readonly SchemaShape[],
 ): ((map: Readonly<Record<string, unknown>>) => unknown) | undefined {
   if (shapes.length === 0) return undefined
-  const fields = new Map<string, Correction>()
+  const fields = new Map<string, Coercion>()
   for (const name of shapes.flatMap(({ properties = {} }) => Object.keys(properties))) {
     const isOptional = !shapes.some(({ required }) => required?.includes(name))
     const alternatives = shapes.flatMap(({ properties }) => properties?.[name] ?? [])
-    fields.set(name, correctionOf(alternatives, isOptional))
+    fields.set(name, buildCoercion(alternatives, isOptional))
   }
   const open = shapes.flatMap(({ additionalProperties: any }) => (typeof any === "object" && any.type ? [any] : []))
-  const others = open.length === 0 ? undefined : correctionOf(open, false)
+  const others = open.length === 0 ? undefined : buildCoercion(open, false)
   return (map) => {
     let copy: Record<string, unknown> | undefined
     for (const name in map) {
       const given = map[name]
       if (typeof given === "number") continue
-      const correct = fields.get(name) ?? others
-      const field = correct === undefined ? given : correct(given)
+      const coerce = fields.get(name) ?? others
+      const field = coerce === undefined ? given : coerce(given)
       if (field === given) continue
       copy ??= { ...map }
       copy[name] = field

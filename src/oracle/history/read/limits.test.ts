@@ -4,13 +4,13 @@ import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { afterAll, expect, test } from "vitest"
 import { judgeHistory } from "../judge-history.ts"
-import { eventsOfList } from "./event-list.ts"
-import { unpacked } from "./gunzip.ts"
+import { readEventList } from "./event-list.ts"
+import { decompress } from "./gunzip.ts"
 import { historyOf } from "./history.ts"
 import { historyInFile } from "./history-file.ts"
-import { json, parsedLine } from "./json.ts"
-import { spooled } from "./spool.ts"
-import { linesOf } from "./text-window.ts"
+import { json, parseLine } from "./json.ts"
+import { spool } from "./spool.ts"
+import { splitLines } from "./text-window.ts"
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-history-"))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -49,7 +49,7 @@ test("of many wrong records only the first are named", () => {
 
 test("an archive that only repeats itself is refused before its end", () => {
   const part = gzipSync(Buffer.alloc(2 ** 20, "x"))
-  const pieces = unpacked([Buffer.concat(Array.from({ length: 8192 }, () => part))], "h")
+  const pieces = decompress([Buffer.concat(Array.from({ length: 8192 }, () => part))], "h")
   expect(() => {
     for (const _ of pieces);
   }).toThrow("h: it expands to over 200 times its size")
@@ -58,7 +58,7 @@ test("an archive that only repeats itself is refused before its end", () => {
 test("archives may follow each other, wherever a piece ends", () => {
   const bytes = Buffer.concat([gzipSync("one "), gzipSync("two"), Buffer.alloc(3)])
   for (let at = 2; at < bytes.length; at += 1)
-    expect(Buffer.concat([...unpacked([bytes.subarray(0, at), bytes.subarray(at)], "h")]).toString()).toBe("one two")
+    expect(Buffer.concat([...decompress([bytes.subarray(0, at), bytes.subarray(at)], "h")]).toString()).toBe("one two")
 })
 
 test("nobody is blamed for an archive with a wrong checksum", () => {
@@ -74,8 +74,8 @@ test.each(["no JSON\n{}\n", '{"type":"ok"}\n'])("a violation stays one before th
 
 test("a list and lines are the same, wherever a piece ends", () => {
   const events = [{ a: '],"\\' }, { b: [1, { c: 2 }] }]
-  expect([...eventsOfList(JSON.stringify(events, null, 1), "h", json)].map(({ data }) => data)).toEqual(events)
-  expect([...linesOf("ab\n\ncd")]).toEqual(["ab", "", "cd"])
+  expect([...readEventList(JSON.stringify(events, null, 1), "h", json)].map(({ data }) => data)).toEqual(events)
+  expect([...splitLines("ab\n\ncd")]).toEqual(["ab", "", "cd"])
 })
 
 test("a character and the end of a line may be split between two pieces of a file", () => {
@@ -93,7 +93,7 @@ test("a character and the end of a line may be split between two pieces of a fil
 test("whole numbers beyond 2^53 are not rounded", () => {
   const line =
     '{"a":9007199254740993,"b":[-9007199254740993,9007199254740991,0.12345678901234567],"c":": 9007199254740993"}'
-  expect(parsedLine(line)).toEqual({
+  expect(parseLine(line)).toEqual({
     a: "9007199254740993",
     b: ["-9007199254740993", 2 ** 53 - 1, expect.closeTo(0.123)],
     c: ": 9007199254740993",
@@ -116,7 +116,7 @@ test("lines that are not wanted are not parsed", () => {
 
 test("a long pipe can be read twice", () => {
   const pieces = Array.from({ length: 20 }, (_, at) => Buffer.alloc(2 ** 20 + at, at))
-  const again = spooled(pieces.values())
+  const again = spool(pieces.values())
   const isSame = () => [...again()].map((bytes, at) => pieces[at]?.equals(bytes))
   expect([isSame(), isSame()].flat()).toEqual(Array(40).fill(true))
 })

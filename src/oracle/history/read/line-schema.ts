@@ -1,10 +1,10 @@
 import * as z from "zod"
 import { common } from "./event-fields.ts"
-import type { Events } from "./event-reader.ts"
+import type { EventSchemas } from "./event-reader.ts"
 import { headerSchema } from "./history.ts"
 
 /** The part of a judged system that says how its histories are written. */
-interface RecordedSystem extends Events {
+interface RecordedSystem extends EventSchemas {
   readonly name: string
   readonly settings: z.ZodType
 }

@@ -10,16 +10,16 @@ export interface HistoryEvent {
 }
 
 /** An event with its place, and the other half of its operation. */
-export interface Line<E extends HistoryEvent = HistoryEvent> {
+export interface HistoryLine<E extends HistoryEvent = HistoryEvent> {
   /** The number of the line in the file, from 1. */
   readonly number: number
   readonly event: E
   /** The request that this event answers. */
-  readonly request?: Line<E> | undefined
+  readonly request?: HistoryLine<E> | undefined
 }
 
 /** A request and its response; none where the history ends before. */
-export interface Operation<E extends HistoryEvent> {
-  readonly request: Line<E>
-  readonly answer: Line<E> | undefined
+export interface HistoryOperation<E extends HistoryEvent> {
+  readonly request: HistoryLine<E>
+  readonly answer: HistoryLine<E> | undefined
 }

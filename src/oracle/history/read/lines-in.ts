@@ -1,10 +1,10 @@
-import type { Place } from "../checker.ts"
-import { type Events, newEventReader } from "./event-reader.ts"
+import type { OperationLines } from "../checker.ts"
+import { type EventSchemas, newEventReader } from "./event-reader.ts"
 import type { History } from "./history.ts"
-import type { HistoryEvent, Line, Operation } from "./line.ts"
+import type { HistoryEvent, HistoryLine, HistoryOperation } from "./line.ts"
 
 /** The lines of a history after its header. */
-export function* linesIn<E extends HistoryEvent>(system: Events, history: History): Iterable<Line<E>> {
+export function* readLines<E extends HistoryEvent>(system: EventSchemas, history: History): Iterable<HistoryLine<E>> {
   const reader = newEventReader<E>(system, history)
   let isHeader = true
   for (const { data, number } of history.events()) {
@@ -15,10 +15,10 @@ export function* linesIn<E extends HistoryEvent>(system: Events, history: Histor
 
 /** The operations at these places, in the same order. No other line is checked. */
 export function operationsAt<E extends HistoryEvent>(
-  system: Events,
+  system: EventSchemas,
   history: History,
-  places: readonly Place[],
-): readonly Operation<E>[] {
+  places: readonly OperationLines[],
+): readonly HistoryOperation<E>[] {
   const wanted = new Set(places.flat().filter((number) => number !== undefined))
   const found = new Map<number, unknown>()
   for (const { data, number } of history.events((number) => wanted.has(number))) {
@@ -28,6 +28,6 @@ export function operationsAt<E extends HistoryEvent>(
   return places.map(([from, to = from]) => {
     const reader = newEventReader<E>(system, history)
     const [request, answer] = [...new Set([from, to])].flatMap((number) => reader.read(found.get(number), number))
-    return { request: request as Line<E>, answer }
+    return { request: request as HistoryLine<E>, answer }
   })
 }

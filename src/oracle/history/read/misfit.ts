@@ -4,7 +4,7 @@ import { isMap } from "../../../support/text.ts"
 import { validateData } from "../../../support/validate.ts"
 
 /** Why data does not fit a schema. */
-export interface Misfit {
+export interface SchemaMismatch {
   readonly success: false
   /** Where the first mistake is. */
   readonly path: readonly PropertyKey[]
@@ -12,7 +12,7 @@ export interface Misfit {
   says(...within: readonly string[]): string
 }
 
-export const misfit = (schema: z.ZodType, data: unknown, first: Misfit["path"]): Misfit => ({
+export const newMismatch = (schema: z.ZodType, data: unknown, first: SchemaMismatch["path"]): SchemaMismatch => ({
   success: false,
   path: first,
   says(...within) {
@@ -29,14 +29,14 @@ const itemsMax = 5
 const startAt = (key: PropertyKey | undefined): number => (typeof key === "number" && key >= itemsMax ? key : 0)
 
 /** The data with a few items of each list, among them the one that a path leads to. */
-function excerpt(data: unknown, [key, ...rest]: Misfit["path"]): unknown {
+function excerpt(data: unknown, [key, ...rest]: SchemaMismatch["path"]): unknown {
   const part = (value: unknown, at: PropertyKey): unknown => excerpt(value, at === key ? rest : [])
   if (isMap(data)) return Object.fromEntries(Object.entries(data).map(([at, value]) => [at, part(value, at)]))
   const start = startAt(key)
   return Array.isArray(data) ? data.slice(start, start + itemsMax).map((item, at) => part(item, start + at)) : data
 }
 
-function pathInWhole([key, ...rest]: DataPath, [first, ...others]: Misfit["path"]): DataPath {
+function pathInWhole([key, ...rest]: DataPath, [first, ...others]: SchemaMismatch["path"]): DataPath {
   if (key === undefined) return []
   const place = typeof key === "number" ? key + startAt(first) : key
   return [place, ...(place === first ? pathInWhole(rest, others) : rest)]

@@ -1,15 +1,15 @@
 import { cached } from "../../../support/collections.ts"
 import { normaliseName } from "../../../support/nearest.ts"
 import { editDistance } from "../../../support/similar-names.ts"
-import type { Events } from "./event-reader.ts"
-import type { Unused } from "./unused.ts"
+import type { EventSchemas } from "./event-reader.ts"
+import type { UnusedInputCounter } from "./unused.ts"
 
 type Data = Readonly<Record<string, unknown>>
 
 const sorted = (word: string): string => [...word].sort().join("")
 
 /** Stricter than a suggestion, because a recorder may have names of its own: one wrong letter, or two that are swapped. */
-function misspelt(name: string, known: readonly string[]): string | undefined {
+function findIntendedName(name: string, known: readonly string[]): string | undefined {
   const word = normaliseName(name)
   return known.find((one) => {
     const other = normaliseName(one)
@@ -25,7 +25,11 @@ const fieldsOf = (schema: unknown): readonly string[] =>
 const namesMost = 10_000
 
 /** Names the fields and operations that are nearly known ones. With `fixesTypos`, it reads them as those. */
-export function newNearMisses({ operations, notices }: Events, unused: Unused, mends: boolean) {
+export function newTypoDetector(
+  { operations, notices }: EventSchemas,
+  unused: UnusedInputCounter,
+  fixesTypos: boolean,
+) {
   const fields = new Map<string, readonly string[]>([
     ...Object.entries(operations).map(([f, { request, answer }]) => [f, [request, answer].flatMap(fieldsOf)] as const),
     ...Object.entries(notices).map(([f, schema]) => [f, fieldsOf(schema)] as const),
@@ -41,19 +45,21 @@ export function newNearMisses({ operations, notices }: Events, unused: Unused, m
     isFound: (): boolean => isFound,
 
     operation(f: string): string | undefined {
-      const meant = fields.has(f) ? undefined : meaningOf(operations, f, () => misspelt(f, Object.keys(operations)))
+      const meant = fields.has(f)
+        ? undefined
+        : meaningOf(operations, f, () => findIntendedName(f, Object.keys(operations)))
       isFound ||= meant !== undefined
       return meant
     },
 
     /** The data of an event, for one of the schemas of its operation. */
     fields(data: Data, f: string, schema: unknown): Data {
-      let mended = data
+      let fixed = data
       const known = exact.get(f)
       for (const name in data) {
         if (known?.has(name) !== false) continue
         const meant = meaningOf(schema, name, () =>
-          misspelt(
+          findIntendedName(
             name,
             fieldsOf(schema).filter((one) => one !== "time" && one !== "index"),
           ),
@@ -61,9 +67,9 @@ export function newNearMisses({ operations, notices }: Events, unused: Unused, m
         if (meant === undefined || meant in data) continue
         isFound = true
         unused.add(`the field ${name} of ${f}`, "event", () => `Did you mean ${meant}?`)
-        if (mends) mended = { ...mended, [meant]: data[name] }
+        if (fixesTypos) fixed = { ...fixed, [meant]: data[name] }
       }
-      return mended
+      return fixed
     },
   }
 }

@@ -1,8 +1,8 @@
-import type { HistoryEvent, Line } from "./line.ts"
+import type { HistoryEvent, HistoryLine } from "./line.ts"
 
 /** A request that waits for its response. */
 export interface OpenRequest<E extends HistoryEvent> {
-  readonly line: Line<E>
+  readonly line: HistoryLine<E>
   readonly isJudged: boolean
 }
 
@@ -20,7 +20,7 @@ interface Client<E extends HistoryEvent> {
 }
 
 export interface OpenRequests<E extends HistoryEvent> {
-  add(line: Line<E>, isJudged: boolean): void
+  add(line: HistoryLine<E>, isJudged: boolean): void
   /** The newest request of the process that fits a response. It is no longer open then. */
   take(process: string, f: string | undefined, op: string | undefined): OpenRequest<E> | undefined
 }

@@ -1,5 +1,5 @@
 /** A list that is read once, as far as needed, and kept. */
-export function remembered<T>(some: Iterable<T>): () => Iterable<T> {
+export function cacheIterable<T>(some: Iterable<T>): () => Iterable<T> {
   const iterator = some[Symbol.iterator]()
   const known: T[] = []
   /** An iterator that has failed seems to be at its end. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError } from "../../../support/file.ts"
-import { remembered } from "./remembered.ts"
+import { cacheIterable } from "./remembered.ts"
 
 /** More than this goes to a temporary file. */
 const memoryBytes = 2 ** 24
@@ -11,15 +11,15 @@ const memoryBytes = 2 ** 24
 const unusedFiles = new FinalizationRegistry<number>(closeSync)
 
 /** Keeps what a pipe gives, so that it can be read several times. */
-export function spooled(source: Iterable<Uint8Array>): () => Iterable<Uint8Array> {
-  const kept = remembered(stored(source))
+export function spool(source: Iterable<Uint8Array>): () => Iterable<Uint8Array> {
+  const kept = cacheIterable(storePieces(source))
   return function* () {
     for (const load of kept()) yield load()
   }
 }
 
 /** Stores each piece, and gives a function that loads it. */
-function* stored(source: Iterable<Uint8Array>): Iterable<() => Uint8Array> {
+function* storePieces(source: Iterable<Uint8Array>): Iterable<() => Uint8Array> {
   let inMemory = 0
   let store: ReturnType<typeof newFileStore> | undefined
   for (const bytes of source) {
@@ -55,7 +55,7 @@ function onDisk<T>(action: () => T): T {
   try {
     return action()
   } catch (error) {
-    const says = `a long history from a pipe cannot be kept there: ${describeFileError(error)}; name a file, or set TMPDIR`
-    throw new QuorateError("FILE", `${tmpdir()}: ${says}`, { cause: error })
+    const message = `a long history from a pipe cannot be kept there: ${describeFileError(error)}; name a file, or set TMPDIR`
+    throw new QuorateError("FILE", `${tmpdir()}: ${message}`, { cause: error })
   }
 }

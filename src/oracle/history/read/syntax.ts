@@ -1,5 +1,5 @@
 /** How the events of a text are written. */
-export interface Syntax {
+export interface HistorySyntax {
   /** One event in words. */
   readonly event: string
   /** What stands between two events of a list, besides blanks. */

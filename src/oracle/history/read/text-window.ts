@@ -11,7 +11,7 @@ export interface TextWindow {
 const longRest = 2 ** 16
 
 /** Moves a window over a text. Each one begins with the rest of the one before. */
-export function* windowsOver(pieces: Iterable<string>): Iterable<TextWindow> {
+export function* slideWindow(pieces: Iterable<string>): Iterable<TextWindow> {
   let text = ""
   let wanted = 0
   for (const piece of pieces) {
@@ -26,8 +26,8 @@ export function* windowsOver(pieces: Iterable<string>): Iterable<TextWindow> {
   yield { text, isLast: true, used: 0 }
 }
 
-export function* linesOf(pieces: Iterable<string>): Iterable<string> {
-  for (const window of windowsOver(pieces)) {
+export function* splitLines(pieces: Iterable<string>): Iterable<string> {
+  for (const window of slideWindow(pieces)) {
     const { text, isLast } = window
     let at = 0
     for (let end = text.indexOf("\n"); end !== -1; end = text.indexOf("\n", at)) {

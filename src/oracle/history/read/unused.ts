@@ -2,7 +2,7 @@ import { formatCount, truncateLine } from "../../../support/text.ts"
 import type { LeftOut } from "./history.ts"
 
 /** Counts the parts of a history that the reader does not pass on. */
-export interface Unused {
+export interface UnusedInputCounter {
   /** `why` is called for the first one of a kind. */
   add(what: string, unit: "request" | "response" | "event", why: () => string): void
   leftOut(): readonly LeftOut[]
@@ -11,7 +11,7 @@ export interface Unused {
 /** A recorder may give each operation a name of its own. */
 const kindsMax = 30
 
-export function newUnused(): Unused {
+export function newUnusedCounter(): UnusedInputCounter {
   const kinds = new Map<string, { what: string; unit: string; why: string; times: number }>()
   let others = 0
   return {

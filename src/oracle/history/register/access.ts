@@ -1,5 +1,5 @@
 /** An operation on a register, reduced to what the search needs. */
-export interface Access {
+export interface RegisterAccess {
   /** The lines of the request and of its response. Without a response that says what happened, it is open for ever. */
   readonly request: number
   readonly answer: number
@@ -15,22 +15,22 @@ export interface Access {
 }
 
 /** The history of one register. */
-export interface Accesses {
+export interface RegisterHistory {
   /** Absent where the first value may be any. */
   readonly initial: string | undefined
   /** In the order of their requests. */
-  readonly all: readonly Access[]
+  readonly all: readonly RegisterAccess[]
 }
 
 /** The response of an access that has none. */
 export const never = Number.POSITIVE_INFINITY
 
 /** The accesses that took effect, in the order of their responses. */
-export const certainIn = ({ all }: Accesses): readonly Access[] =>
+export const listCertain = ({ all }: RegisterHistory): readonly RegisterAccess[] =>
   all.filter(({ effect }) => effect === "certain").sort((a, b) => a.answer - b.answer)
 
 /** What is known after a line. A write whose response comes later may take effect, even if it is rejected then. */
-export function knownAt(line: number, { initial, all }: Accesses): Accesses {
+export function truncateAt(line: number, { initial, all }: RegisterHistory): RegisterHistory {
   const begun = all.filter(({ request, answer, to }) => request <= line && (answer <= line || to !== undefined))
   return { initial, all: begun.map((one) => (one.answer <= line ? one : { ...one, effect: "possible" })) }
 }

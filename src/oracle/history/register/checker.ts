@@ -1,14 +1,14 @@
 import type { Draft } from "immer"
 import { formatCount } from "../../../support/text.ts"
-import type { Checked, Checker, Surroundings } from "../checker.ts"
+import type { CheckerContext, HistoryChecker, HistoryCheckResult } from "../checker.ts"
 import type { LeftOut } from "../read/history.ts"
-import type { Line } from "../read/line.ts"
-import { type Access, knownAt, never } from "./access.ts"
+import type { HistoryLine } from "../read/line.ts"
+import { never, type RegisterAccess, truncateAt } from "./access.ts"
 import { lineOf } from "./conflict.ts"
 import { decide } from "./decide.ts"
 import { outcomeOf, partOf, type RegisterEvent, type RegisterSettings } from "./events.ts"
-import { explained } from "./explain.ts"
-import { firstImpossible, type Impossible } from "./first-impossible.ts"
+import { explainViolation } from "./explain.ts"
+import { findFirstViolation, type RegisterViolation } from "./first-impossible.ts"
 
 /** Early checks while the history is read. They come at growing line counts, so that they add little to the final check. */
 const earlyChecks = { firstLine: 4_096, growth: 8 }
@@ -16,39 +16,47 @@ const earlyChecks = { firstLine: 4_096, growth: 8 }
 /** Collects the accesses of each register, and looks for their order. */
 export function newRegisterChecker(
   { initial }: RegisterSettings,
-  { shouldStop }: Surroundings<RegisterEvent>,
-): Checker<RegisterEvent> {
-  const registers = new Map<string, Access[]>()
+  { shouldStop }: CheckerContext<RegisterEvent>,
+): HistoryChecker<RegisterEvent> {
+  const registers = new Map<string, RegisterAccess[]>()
   /** By the line of the request. */
-  const open = new Map<number, Draft<Access>>()
-  let doubted = 0
+  const open = new Map<number, Draft<RegisterAccess>>()
+  let indeterminateWrites = 0
   let lines = 0
-  let nextLook = earlyChecks.firstLine
+  let nextCheck = earlyChecks.firstLine
 
   /** Checks the lines so far, so that reading ends soon after an early violation. */
   function isViolated(): boolean {
-    nextLook *= earlyChecks.growth
-    const { findings, undecided } = judged(registers, initial, shouldStop)
-    if (undecided.length > 0) nextLook = never
+    nextCheck *= earlyChecks.growth
+    const { findings, undecided } = checkRegisters(registers, initial, shouldStop)
+    if (undecided.length > 0) nextCheck = never
     return findings.length > 0
   }
 
-  function requested({ number, event }: Line<RegisterEvent>): void {
+  function onRequest({ number, event }: HistoryLine<RegisterEvent>): void {
     const from = event.f === "cas" ? event.from : undefined
     const to = event.f === "read" ? undefined : event.value
     const { process } = event
-    const access: Access = { request: number, answer: never, from, to, effect: "possible", process, error: undefined }
+    const access: RegisterAccess = {
+      request: number,
+      answer: never,
+      from,
+      to,
+      effect: "possible",
+      process,
+      error: undefined,
+    }
     const all = registers.get(partOf(event))
     if (all === undefined) registers.set(partOf(event), [access])
     else all.push(access)
     open.set(number, access)
   }
 
-  function answered({ number, event }: Line<RegisterEvent>, access: Draft<Access>): void {
+  function onResponse({ number, event }: HistoryLine<RegisterEvent>, access: Draft<RegisterAccess>): void {
     const outcome = outcomeOf(event)
     const isRead = access.to === undefined
     open.delete(access.request)
-    if (!isRead && outcome !== event.type) doubted += 1
+    if (!isRead && outcome !== event.type) indeterminateWrites += 1
     if (outcome === "info" || (isRead && (outcome === "fail" || event.value === undefined))) return
     access.answer = number
     access.error = event.error
@@ -59,47 +67,47 @@ export function newRegisterChecker(
   return {
     add(line) {
       const access = line.request && open.get(line.request.number)
-      if (access === undefined) requested(line)
-      else answered(line, access)
+      if (access === undefined) onRequest(line)
+      else onResponse(line, access)
       lines += 1
-      return lines < nextLook || !isViolated()
+      return lines < nextCheck || !isViolated()
     },
     end: () => ({
-      ...judged(registers, initial, shouldStop),
+      ...checkRegisters(registers, initial, shouldStop),
       parts: registers.size,
-      leftOut: doubted === 0 ? [] : [doubts(doubted)],
+      leftOut: indeterminateWrites === 0 ? [] : [describeIndeterminate(indeterminateWrites)],
     }),
   }
 }
 
-const doubts = (count: number): LeftOut => ({
+const describeIndeterminate = (count: number): LeftOut => ({
   what: `the failure of ${formatCount(count, "write")}`,
   why: "After a timeout or a lost connection, it is unknown whether a write took effect.",
 })
 
 /** After a violation, the other registers are judged only up to its line. */
-function judged(
-  registers: ReadonlyMap<string, readonly Access[]>,
+function checkRegisters(
+  registers: ReadonlyMap<string, readonly RegisterAccess[]>,
   initial: string | undefined,
   shouldStop: () => boolean,
-): Pick<Checked, "findings" | "undecided" | "witness"> {
+): Pick<HistoryCheckResult, "findings" | "undecided" | "witness"> {
   const undecided: { part: string; line: number }[] = []
   const witness: { part: string; lines: readonly string[] }[] = []
-  let first: (Impossible & { readonly part: string }) | undefined
+  let first: (RegisterViolation & { readonly part: string }) | undefined
   for (const [part, all] of registers) {
     if (shouldStop()) {
       undecided.push({ part, line: all[0]?.request ?? 0 })
       break
     }
-    const history = first === undefined ? { initial, all } : knownAt(first.line, { initial, all })
+    const history = first === undefined ? { initial, all } : truncateAt(first.line, { initial, all })
     const decision = decide(history, shouldStop)
-    if (decision.outcome === "impossible") first = { part, ...firstImpossible(history, decision) }
+    if (decision.outcome === "impossible") first = { part, ...findFirstViolation(history, decision) }
     if (decision.outcome === "given up") undecided.push({ part, line: lineOf(decision) })
     witness.push({ part, lines: [`ends with ${decision.furthest.value ?? "the value that it had at the start"}`] })
   }
   const findings = (first === undefined ? [] : [first]).map((one) => ({
     line: one.line,
-    explain: () => explained(one.part, one),
+    explain: () => explainViolation(one.part, one),
   }))
   return { findings, undecided, witness: () => witness }
 }

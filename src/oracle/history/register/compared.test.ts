@@ -6,7 +6,7 @@ import { upTo } from "../../../model/up-to.ts"
 import { follow } from "../follow/index.ts"
 import { judgeHistory } from "../judge-history.ts"
 import { historyOf } from "../read/history.ts"
-import { linesIn } from "../read/lines-in.ts"
+import { readLines } from "../read/lines-in.ts"
 import { type RegisterEvent, registerEvents } from "./events.ts"
 import { visibleRegister } from "./model.ts"
 import { registerObserver } from "./observer.ts"
@@ -16,10 +16,10 @@ const historyWith = (lines: readonly object[], initial: string | undefined) =>
 
 /** The first line that no run of the model explains. */
 function impossibleLine(events: readonly object[], initial: string | undefined): number | undefined {
-  const lines = [...linesIn<RegisterEvent>(registerEvents, historyWith(events, initial))]
-  const { verdict, explained } = follow(visibleRegister(initial), lines, registerObserver)
+  const lines = [...readLines<RegisterEvent>(registerEvents, historyWith(events, initial))]
+  const { verdict, explained: explainViolation } = follow(visibleRegister(initial), lines, registerObserver)
   expect(verdict).not.toBe("undecided")
-  return lines[explained]?.number
+  return lines[explainViolation]?.number
 }
 
 /** A short history in which up to two answers are altered. */

@@ -1,44 +1,48 @@
-import type { Access, Accesses } from "./access.ts"
-import { conflictIn, type Progress } from "./conflict.ts"
-import { type Course, courseOf, type WritePool } from "./search/course.ts"
-import { newSearch, type SearchOptions } from "./search/search.ts"
-import { hasEnough, listOf } from "./search/used.ts"
+import type { RegisterAccess, RegisterHistory } from "./access.ts"
+import { findConflict, type LinearizationProgress } from "./conflict.ts"
+import { type PreparedHistory, prepareHistory, type WritePool } from "./search/course.ts"
+import { type LinearizationOptions, newSearch } from "./search/search.ts"
+import { hasEnough, listUses } from "./search/used.ts"
 
 /** Steps without progress before the first look for a small conflict. The limit doubles, so that these looks become rarer. */
 const firstStepLimit = 2_000
 
 /** Whether the responses about one register are linearizable: whether one order of all operations explains them. */
-export interface Decision extends Progress {
+export interface LinearizabilityVerdict extends LinearizationProgress {
   readonly outcome: "found" | "impossible" | "given up"
   /** Answers that have no order by themselves, if the search has come across them. */
-  readonly conflict?: readonly Access[]
+  readonly conflict?: readonly RegisterAccess[]
 }
 
 /**
  * Counting unanswered writes multiplies the states, and most histories have enough of them. So the first search counts none.
  * If its order uses too many writes of a value, the next search counts the writes of that value.
  */
-export function decide(history: Accesses, shouldStop: () => boolean): Decision {
-  const course = courseOf(history)
+export function decide(history: RegisterHistory, shouldStop: () => boolean): LinearizabilityVerdict {
+  const prepared = prepareHistory(history)
   const counted = new Set<string | undefined>()
   const options = { shouldStop, isCounted: ([oldest]: WritePool): boolean => counted.has(oldest.to) }
   for (;;) {
-    const decision = searchOrder(history, course, options)
+    const decision = searchOrder(history, prepared, options)
     // By each line of the history, an order may have used only those unanswered writes that had been sent.
-    const tooMany = listOf(decision.furthest.used).filter(({ pool, count, line }) => !hasEnough(pool, count, line))
+    const tooMany = listUses(decision.furthest.used).filter(({ pool, count, line }) => !hasEnough(pool, count, line))
     if (tooMany.length === 0 || decision.outcome === "given up") return decision
     for (const { pool } of tooMany) counted.add(pool[0].to)
   }
 }
 
 /** A search that is stuck would try every order of the whole past. Mostly a few responses show that none can help. */
-function searchOrder(history: Accesses, course: Course, options: SearchOptions): Decision {
-  const search = newSearch(course, options)
+function searchOrder(
+  history: RegisterHistory,
+  prepared: PreparedHistory,
+  options: LinearizationOptions,
+): LinearizabilityVerdict {
+  const search = newSearch(prepared, options)
   for (let stepLimit = firstStepLimit; ; stepLimit *= 2) {
     const outcome = search.run(stepLimit)
-    const progress = { course, furthest: search.furthest(), options }
+    const progress = { prepared, furthest: search.furthest(), options }
     if (outcome === "found" || outcome === "impossible") return { outcome, ...progress }
-    const conflict = conflictIn(history, progress, stepLimit)
+    const conflict = findConflict(history, progress, stepLimit)
     if (conflict !== undefined) return { outcome: "impossible", ...progress, conflict }
     if (outcome === "given up") return { outcome, ...progress }
   }

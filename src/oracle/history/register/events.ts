@@ -1,7 +1,7 @@
 import * as z from "zod"
-import type { JudgedSystem } from "../judged-system.ts"
-import { common, label, type Operations, value } from "../read/event-fields.ts"
-import type { HistoryEvent, Operation } from "../read/line.ts"
+import type { HistorySystem } from "../judged-system.ts"
+import { common, label, type OperationSchemas, value } from "../read/event-fields.ts"
+import type { HistoryEvent, HistoryOperation } from "../read/line.ts"
 
 const key = label.optional().meta({ description: "Which register it is, where there are several." })
 
@@ -16,7 +16,7 @@ const operations = {
     }),
     answer: common,
   },
-} as const satisfies Operations
+} as const satisfies OperationSchemas
 
 export interface RegisterEvent extends HistoryEvent {
   readonly key?: string | undefined
@@ -30,7 +30,7 @@ const settings = z.strictObject({
 export type RegisterSettings = z.infer<typeof settings>
 
 /** How histories of registers are written: single values that clients read, write, and compare and set. */
-export const registerEvents: Omit<JudgedSystem<RegisterEvent, RegisterSettings>, "checker"> = {
+export const registerEvents: Omit<HistorySystem<RegisterEvent, RegisterSettings>, "checker"> = {
   name: "register",
   operations,
   notices: {},
@@ -41,13 +41,17 @@ export const registerEvents: Omit<JudgedSystem<RegisterEvent, RegisterSettings>,
 export const partOf = ({ key }: RegisterEvent): string => key ?? "register"
 
 /** Errors after which a client cannot know whether its request has arrived. */
-const doubtful = /time[d _-]*out|deadline|indeterminate|connection[ _-]?(loss|lost|reset|closed)|broken[ _-]?pipe/i
+const indeterminateErrors =
+  /time[d _-]*out|deadline|indeterminate|connection[ _-]?(loss|lost|reset|closed)|broken[ _-]?pipe/i
 
 /** What a response says. A timeout leaves it open whether a write was done, also where the history says `fail`. */
 export const outcomeOf = ({ type, error }: RegisterEvent): RegisterEvent["type"] =>
-  type === "fail" && error !== undefined && doubtful.test(error) ? "info" : type
+  type === "fail" && error !== undefined && indeterminateErrors.test(error) ? "info" : type
 
-function textOf({ request, answer }: Operation<RegisterEvent>): { readonly request: string; readonly answer: string } {
+function textOf({ request, answer }: HistoryOperation<RegisterEvent>): {
+  readonly request: string
+  readonly answer: string
+} {
   const { f, value, from } = request.event
   const { type, error, value: shown } = answer?.event ?? {}
   const done = f === "read" ? (shown ?? "ok") : "ok"

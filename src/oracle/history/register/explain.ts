@@ -1,51 +1,51 @@
-import { told } from "../judged-system.ts"
+import { reportOperation } from "../judged-system.ts"
 import type { HistoryViolation, ToldOperation } from "../report.ts"
-import { type Access, type Accesses, certainIn, knownAt } from "./access.ts"
-import { conflictIn, lineOf, type Progress, shrunk } from "./conflict.ts"
-import { type Decision, decide } from "./decide.ts"
+import { listCertain, type RegisterAccess, type RegisterHistory, truncateAt } from "./access.ts"
+import { findConflict, type LinearizationProgress, lineOf, shrinkConflict } from "./conflict.ts"
+import { decide, type LinearizabilityVerdict } from "./decide.ts"
 import { registerEvents } from "./events.ts"
-import type { Impossible } from "./first-impossible.ts"
+import type { RegisterViolation } from "./first-impossible.ts"
 import { newSearch } from "./search/search.ts"
 import { pathSince } from "./search/state.ts"
 
 /** Why a line about a register is impossible. */
-export function explained(part: string, impossible: Impossible): HistoryViolation {
+export function explainViolation(part: string, impossible: RegisterViolation): HistoryViolation {
   const { line, history, decision } = impossible
-  const core = coreOf(history, decision)
-  const last = history.all.findLast(({ answer }) => answer === line) as Access
-  const matters = [...new Set([...core, last, ...sourceOf(core, history)])].sort((a, b) => a.request - b.request)
+  const core = findCore(history, decision)
+  const last = history.all.findLast(({ answer }) => answer === line) as RegisterAccess
+  const matters = [...new Set([...core, last, ...findSource(core, history)])].sort((a, b) => a.request - b.request)
   return {
     line,
     part,
-    operation: toldAt(line, last),
-    allowed: line === lineOf(decision) ? readable(decision) : [],
+    operation: reportAt(line, last),
+    allowed: line === lineOf(decision) ? findReadableValues(decision) : [],
     promise: blamesStart(core, impossible) ? beginsAs(history.initial) : linearizable,
-    matters: matters.map((one) => toldAt(line, one)),
+    matters: matters.map((one) => reportAt(line, one)),
   }
 }
 
 /** An access as the history shows it up to a line. */
-function toldAt(line: number, { request, answer, from, to, effect, process, error }: Access): ToldOperation {
+function reportAt(line: number, { request, answer, from, to, effect, process, error }: RegisterAccess): ToldOperation {
   const f = to === undefined ? "read" : from === undefined ? "write" : "cas"
   const type = effect === "refused" ? "fail" : "ok"
-  return told(registerEvents, {
+  return reportOperation(registerEvents, {
     request: { number: request, event: { process, type: "invoke", f, from, value: to } },
     answer: answer > line ? undefined : { number: answer, event: { process, type, f, value: from, error } },
   })
 }
 
 /** The few responses that contradict each other. */
-function coreOf(history: Accesses, decision: Decision): readonly Access[] {
+function findCore(history: RegisterHistory, decision: LinearizabilityVerdict): readonly RegisterAccess[] {
   const conflict =
     decision.conflict ??
-    conflictIn(history, decision) ??
-    certainIn(history).filter(({ answer }) => answer <= lineOf(decision))
-  return shrunk(conflict, history, decision.options)
+    findConflict(history, decision) ??
+    listCertain(history).filter(({ answer }) => answer <= lineOf(decision))
+  return shrinkConflict(conflict, history, decision.options)
 }
 
 /** The last write of the value that the impossible response has found. It shows where the value comes from. */
-function sourceOf(core: readonly Access[], { all }: Accesses): readonly Access[] {
-  const { from, answer } = core.at(-1) as Access
+function findSource(core: readonly RegisterAccess[], { all }: RegisterHistory): readonly RegisterAccess[] {
+  const { from, answer } = core.at(-1) as RegisterAccess
   const source = all.findLast(({ to, request }) => to !== undefined && to === from && request < answer)
   return source === undefined ? [] : [source]
 }
@@ -61,10 +61,12 @@ const beginsAs = (initial: string | undefined): typeof linearizable => ({
 })
 
 /** Whether another first value explains everything up to the line. Then the setting may be wrong, and not the system. */
-function blamesStart(core: readonly Access[], { line, history, decision }: Impossible): boolean {
-  const firstWrite = certainIn(history).find(({ to }) => to !== undefined)?.answer ?? line
+function blamesStart(core: readonly RegisterAccess[], { line, history, decision }: RegisterViolation): boolean {
+  const firstWrite = listCertain(history).find(({ to }) => to !== undefined)?.answer ?? line
   if (history.initial === undefined || core.every(({ request }) => request > firstWrite)) return false
-  return decide({ ...knownAt(line, history), initial: undefined }, decision.options.shouldStop).outcome !== "impossible"
+  return (
+    decide({ ...truncateAt(line, history), initial: undefined }, decision.options.shouldStop).outcome !== "impossible"
+  )
 }
 
 /** How many moments before the read the order may change, how many other values are tried, and with how much work each. */
@@ -76,24 +78,24 @@ const stepLimit = 500
  * The values that an impossible read could have shown: those of the best order while the read was open, and those that a
  * change at the end of this order explains. So every value is right, but in a long history one may be missing.
  */
-function readable({ course, furthest, options }: Progress): readonly string[] {
-  const answer = course.moments[furthest.at]
+function findReadableValues({ prepared, furthest, options }: LinearizationProgress): readonly string[] {
+  const answer = prepared.moments[furthest.at]
   if (answer === undefined || answer.access.to !== undefined) return []
   const read = answer.access
-  const asked = course.moments.findLastIndex(({ access, isAnswer }) => access === read && !isAnswer)
+  const asked = prepared.moments.findLastIndex(({ access, isResponse }) => access === read && !isResponse)
   const path = pathSince(asked - momentsMax, furthest)
   const held = new Set(path.filter(({ at }) => at > asked).map(({ value }) => value))
   const start = path.at(-1)?.previous
-  const moments = course.moments.slice(0, furthest.at + 1)
+  const moments = prepared.moments.slice(0, furthest.at + 1)
   const written = moments.slice(start?.at).map(({ access }) => access.to)
-  const others = [...new Set([...written.reverse(), ...[...course.pools.keys()].reverse(), ...course.initials])]
+  const others = [...new Set([...written.reverse(), ...[...prepared.pools.keys()].reverse(), ...prepared.initials])]
 
   function canRead(from: string | undefined): boolean {
     if (from === undefined || from === read.from || held.has(from)) return false
     const access = { ...read, from }
-    moments[asked] = { line: read.request, access, isAnswer: false }
-    moments[furthest.at] = { line: read.answer, access, isAnswer: true }
-    return newSearch({ ...course, moments }, { ...options, isCounted: () => true, start }).run(stepLimit) === "found"
+    moments[asked] = { line: read.request, access, isResponse: false }
+    moments[furthest.at] = { line: read.answer, access, isResponse: true }
+    return newSearch({ ...prepared, moments }, { ...options, isCounted: () => true, start }).run(stepLimit) === "found"
   }
 
   return [...held, ...others.slice(0, valuesMax).filter(canRead)].filter((value) => value !== undefined)

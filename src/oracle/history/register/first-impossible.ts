@@ -1,38 +1,38 @@
-import { type Accesses, knownAt } from "./access.ts"
-import { conflictIn, lineOf } from "./conflict.ts"
-import { type Decision, decide } from "./decide.ts"
+import { type RegisterHistory, truncateAt } from "./access.ts"
+import { findConflict, lineOf } from "./conflict.ts"
+import { decide, type LinearizabilityVerdict } from "./decide.ts"
 
 /** The first line after which no order is left. */
-export interface Impossible {
+export interface RegisterViolation {
   readonly line: number
   /** A history that has no order, and how that was found. */
-  readonly history: Accesses
-  readonly decision: Decision
+  readonly history: RegisterHistory
+  readonly decision: LinearizabilityVerdict
 }
 
 /**
  * The search leaves rejected writes out. But until its rejection arrives, such a write can explain a response. Then the first
  * impossible line comes later, and at most as late as the last of these rejections.
  */
-export function firstImpossible(history: Accesses, decision: Decision): Impossible {
+export function findFirstViolation(history: RegisterHistory, decision: LinearizabilityVerdict): RegisterViolation {
   const line = lineOf(decision)
   const refusals = history.all.filter((one) => one.effect === "refused" && one.request < line && one.answer > line)
   if (refusals.length === 0) return { line, history, decision }
-  const known = knownAt(line, history)
-  const conflict = conflictIn(known, decision)
+  const known = truncateAt(line, history)
+  const conflict = findConflict(known, decision)
   if (conflict !== undefined) return { line, history: known, decision: { ...decision, conflict } }
   const last = refusals.reduce((latest, { answer }) => Math.max(latest, answer), line)
-  return earliest(line, { line: last, history, decision })
+  return findEarliest(line, { line: last, history, decision })
 }
 
 /** A binary search among the responses from a line on. */
-function earliest(from: number, latest: Impossible): Impossible {
+function findEarliest(from: number, latest: RegisterViolation): RegisterViolation {
   const lines = latest.history.all.map(({ answer }) => answer).filter((line) => line >= from && line < latest.line)
   let first = latest
   for (let left = lines.sort((a, b) => a - b); left.length > 0; ) {
     const middle = left.length >> 1
     const line = left[middle] ?? from
-    const history = knownAt(line, latest.history)
+    const history = truncateAt(line, latest.history)
     const decision = decide(history, latest.decision.options.shouldStop)
     if (decision.outcome === "impossible") first = { line, history, decision }
     left = decision.outcome === "impossible" ? left.slice(0, middle) : left.slice(middle + 1)

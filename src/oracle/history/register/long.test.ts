@@ -7,7 +7,7 @@ import { historyOf } from "../read/history.ts"
 import type { JudgeHistoryOptions } from "../report-on.ts"
 
 const header = { format: "quorate-history/1", system: "register", config: { initial: "nil" } }
-const judged = (lines: readonly object[], options?: JudgeHistoryOptions) =>
+const checkRegisters = (lines: readonly object[], options?: JudgeHistoryOptions) =>
   judgeHistory(historyOf([header, ...lines]), options)
 
 const busy = (run: Partial<RegisterRun>) =>
@@ -21,8 +21,8 @@ test.each([{ lost: 0.3 }, { clients: 20 }, { values: 1_000_000, lost: 0.1 }])(
   "a long history with %j is allowed, and a stale read at its end has three operations that matter",
   (run) => {
     const lines = busy(run)
-    expect(judged(lines).verdict).toBe("allowed")
-    const { violation } = judged([...lines, ...writes("old"), ...writes("new"), ...reads("old")])
+    expect(checkRegisters(lines).verdict).toBe("allowed")
+    const { violation } = checkRegisters([...lines, ...writes("old"), ...writes("new"), ...reads("old")])
     expect(violation).toMatchObject({ line: lines.length + 7, allowed: expect.arrayContaining(["new"]) })
     expect(violation?.matters.map(({ request }) => request)).toEqual(["writes old", "writes new", "reads"])
   },
@@ -30,8 +30,8 @@ test.each([{ lost: 0.3 }, { clients: 20 }, { values: 1_000_000, lost: 0.1 }])(
 
 test("each unanswered write explains one return of its value, however far apart they are", () => {
   const returns = [...reads("lost"), ...writes("nil"), ...busy({}), ...reads("lost")]
-  expect(judged([asks("a", "write", "lost"), asks("b", "write", "lost"), ...returns]).verdict).toBe("allowed")
-  const { violation } = judged([asks("a", "write", "lost"), ...returns])
+  expect(checkRegisters([asks("a", "write", "lost"), asks("b", "write", "lost"), ...returns]).verdict).toBe("allowed")
+  const { violation } = checkRegisters([asks("a", "write", "lost"), ...returns])
   expect(violation?.line).toBe(returns.length + 2)
   expect(violation?.matters).toHaveLength(4)
 })
@@ -47,8 +47,8 @@ test("an early violation ends the reading of a history that has no end", () => {
 test("forty unanswered writes do not make a refutation try their orders", () => {
   const lost = upTo(40).map((value) => asks(`client-${value}`, "write", value))
   const seen = upTo(40).flatMap(reads)
-  expect(judged([...lost, ...seen]).verdict).toBe("allowed")
-  expect(judged([...lost, ...seen, ...reads(7)]).verdict).toBe("violated")
+  expect(checkRegisters([...lost, ...seen]).verdict).toBe("allowed")
+  expect(checkRegisters([...lost, ...seen, ...reads(7)]).verdict).toBe("violated")
 })
 
 /** Compare-and-sets between all pairs of eight values, all open at once. Two more leave 1 than can reach it, so no order exists. */
@@ -64,17 +64,19 @@ function tangle(): readonly object[] {
 
 test("a stopped search is undecided", () => {
   let asked = 0
-  expect(judged(tangle(), { shouldStop: () => ++asked > 10 })).toMatchObject({
+  expect(checkRegisters(tangle(), { shouldStop: () => ++asked > 10 })).toMatchObject({
     verdict: "undecided",
     undecided: [{ part: "register" }],
   })
 })
 
 test.runIf(isThorough)("a search that fills its memory is undecided", () => {
-  expect(judged(tangle()).verdict).toBe("undecided")
+  expect(checkRegisters(tangle()).verdict).toBe("undecided")
 })
 
 test.runIf(isThorough)("a history that is longer than the memory of a search is decided", () => {
   const lines = busy({ operations: 400_000 })
-  expect(judged([...lines, ...writes("old"), ...writes("new"), ...reads("old")]).violation?.line).toBe(lines.length + 7)
+  expect(checkRegisters([...lines, ...writes("old"), ...writes("new"), ...reads("old")]).violation?.line).toBe(
+    lines.length + 7,
+  )
 })

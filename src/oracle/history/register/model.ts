@@ -18,22 +18,22 @@ interface OpenRead {
 }
 
 /** A single value, as the clients know it. Null is the value at the start, which nobody has read. */
-export interface Register {
+export interface VisibleRegister {
   readonly value: string | null
   readonly writes: readonly OpenWrite[]
   readonly reads: readonly OpenRead[]
 }
 
 /** A register that clients read, write, and compare and set. A history brings the requests. */
-export function visibleRegister(initial?: string): Model<Register> {
+export function visibleRegister(initial?: string): Model<VisibleRegister> {
   /** An action that is possible where `next` finds a state. */
   const step = <C>(
     name: string,
     kind: ActionKind,
-    next: (state: Visible<Register>, choice: C) => Partial<Register> | undefined,
-    choices: (state: Visible<Register>) => Iterable<C> = () => [],
-  ): Action<Register> =>
-    action<Register, C>(name, {
+    next: (state: Visible<VisibleRegister>, choice: C) => Partial<VisibleRegister> | undefined,
+    choices: (state: Visible<VisibleRegister>) => Iterable<C> = () => [],
+  ): Action<VisibleRegister> =>
+    action<VisibleRegister, C>(name, {
       kind,
       choices,
       guard: (state, choice) => next(state, choice) !== undefined,
@@ -71,7 +71,7 @@ export function visibleRegister(initial?: string): Model<Register> {
 const without = <T extends { readonly id: number }>(some: readonly T[], id: number): readonly T[] =>
   some.filter((one) => one.id !== id)
 
-function takesEffect(state: Visible<Register>, id: number): Partial<Register> | undefined {
+function takesEffect(state: Visible<VisibleRegister>, id: number): Partial<VisibleRegister> | undefined {
   const write = state.writes.find((one) => one.id === id)
   if (write === undefined || write.isDone) return undefined
   const { from, value } = write
@@ -88,9 +88,9 @@ function takesEffect(state: Visible<Register>, id: number): Partial<Register> | 
 
 /** A read without a response, or with one whose value nobody recorded, says nothing. */
 function hasRead(
-  state: Visible<Register>,
+  state: Visible<VisibleRegister>,
   { id, value }: { readonly id: number; readonly value: string | undefined },
-): Partial<Register> | undefined {
+): Partial<VisibleRegister> | undefined {
   const read = state.reads.find((one) => one.id === id)
   const reads = without(state.reads, id)
   if (read === undefined || value === undefined || read.seen.includes(value)) return { reads }
@@ -98,7 +98,7 @@ function hasRead(
 }
 
 /** The same, now that the value at the start is known. */
-const startedWith = (state: Visible<Register>, start: string): Pick<Register, "value" | "reads"> => ({
+const startedWith = (state: Visible<VisibleRegister>, start: string): Pick<VisibleRegister, "value" | "reads"> => ({
   value: state.value ?? start,
   reads: state.reads.map((read) => ({ ...read, seen: [...new Set(read.seen.map((value) => value ?? start))] })),
 })

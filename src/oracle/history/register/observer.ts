@@ -1,21 +1,24 @@
 import type { Step } from "../../../engine/index.ts"
 import type { Observer } from "../follow/index.ts"
-import type { Line } from "../read/line.ts"
+import type { HistoryLine } from "../read/line.ts"
 import { outcomeOf, type RegisterEvent } from "./events.ts"
-import type { Register } from "./model.ts"
+import type { VisibleRegister } from "./model.ts"
 
 /** How the lines about one register are steps of its model. This defines a correct register; the checker is compared with it. */
-export const registerObserver: Observer<Register, Line<RegisterEvent>> = {
+export const registerObserver: Observer<VisibleRegister, HistoryLine<RegisterEvent>> = {
   hidden: ["TakesEffect"],
-  shows: (line) => [line.request === undefined ? requested(line) : answered(line, line.request)],
+  shows: (line) => [line.request === undefined ? onRequest(line) : onResponse(line, line.request)],
 }
 
-function requested({ number: id, event }: Line<RegisterEvent>): Step {
+function onRequest({ number: id, event }: HistoryLine<RegisterEvent>): Step {
   const { f, value, from = null } = event
   return f === "read" ? { action: "Read", choice: id } : { action: "Write", choice: { id, value, from } }
 }
 
-function answered({ event }: Line<RegisterEvent>, { number: id, event: { f } }: Line<RegisterEvent>): Step {
+function onResponse(
+  { event }: HistoryLine<RegisterEvent>,
+  { number: id, event: { f } }: HistoryLine<RegisterEvent>,
+): Step {
   const outcome = outcomeOf(event)
   if (f === "read") return { action: "HasRead", choice: { id, value: outcome === "ok" ? event.value : undefined } }
   return { action: outcome === "ok" ? "Written" : outcome === "fail" ? "Refused" : "Unanswered", choice: id }

@@ -5,9 +5,9 @@ import { historyOf } from "../read/history.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
-const judged = (...events: readonly (readonly Fields[])[]) =>
+const checkRegisters = (...events: readonly (readonly Fields[])[]) =>
   judgeHistory(historyOf([{ format: "quorate-history/1", system: "register" }, ...events.flat()]))
-const verdict = (...events: readonly (readonly Fields[])[]) => judged(...events).verdict
+const verdict = (...events: readonly (readonly Fields[])[]) => checkRegisters(...events).verdict
 
 const asks = (process: number, f: string, more: Fields = {}): Fields => ({ process, type: "invoke", f, ...more })
 const gets = (process: number, more: Fields = {}, type = "ok"): Fields => ({ process, type, ...more })
@@ -20,7 +20,7 @@ const sets = (process: number, from: number, value: number, type = "ok") => [
 
 test("a read shows the last write", () => {
   expect(verdict(reads(0, 7), writes(0, 1), reads(1, 1), writes(1, 2), reads(0, 2))).toBe("allowed")
-  expect(judged(writes(0, 1), writes(1, 2), reads(0, 1))).toMatchObject({
+  expect(checkRegisters(writes(0, 1), writes(1, 2), reads(0, 1))).toMatchObject({
     verdict: "violated",
     violation: {
       line: 7,
@@ -56,7 +56,7 @@ test("a write without an answer happens later, or never, and a refused one never
 test("each key is a register of its own", () => {
   const keyed = (key: string, value: number) => [asks(0, "write", { key, value }), gets(0)]
   const read = (key: string, value: number) => [asks(1, "read", { key }), gets(1, { value })]
-  expect(judged(keyed("x", 1), keyed("y", 2), read("x", 1))).toMatchObject({ verdict: "allowed", parts: 2 })
+  expect(checkRegisters(keyed("x", 1), keyed("y", 2), read("x", 1))).toMatchObject({ verdict: "allowed", parts: 2 })
   expect(verdict(keyed("x", 1), keyed("y", 2), read("x", 2))).toBe("violated")
 })
 
@@ -77,7 +77,7 @@ test("a first value that is set counts, and a violation says when another one wo
 
 test("a write that fails with a timeout may have been done, and the verdict says so", () => {
   const fails = (error: string) => [asks(0, "write", { value: 2 }), gets(0, { error }, "fail")]
-  expect(judged(writes(1, 1), fails("context deadline exceeded"), reads(1, 2))).toMatchObject({
+  expect(checkRegisters(writes(1, 1), fails("context deadline exceeded"), reads(1, 2))).toMatchObject({
     verdict: "allowed",
     leftOut: [{ what: "the failure of 1 write" }],
   })
@@ -85,13 +85,18 @@ test("a write that fails with a timeout may have been done, and the verdict says
 })
 
 test("a refusal is the impossible answer if somebody has seen the write before", () => {
-  const { violation } = judged(writes(1, 1), [asks(0, "write", { value: 2 })], reads(1, 2), [gets(0, {}, "fail")])
+  const { violation } = checkRegisters(writes(1, 1), [asks(0, "write", { value: 2 })], reads(1, 2), [
+    gets(0, {}, "fail"),
+  ])
   expect(violation).toMatchObject({ line: 7, operation: { request: "writes 2", answer: "not done" } })
 })
 
 test("the first violation of all registers is reported", () => {
   const read = (key: string, value: number) => [asks(1, "read", { key }), gets(1, { value })]
-  expect(judged(read("x", 1), read("y", 1), read("y", 2), read("x", 2)).violation).toMatchObject({ part: "y", line: 7 })
+  expect(checkRegisters(read("x", 1), read("y", 1), read("y", 2), read("x", 2)).violation).toMatchObject({
+    part: "y",
+    line: 7,
+  })
 })
 
 test("null is a value that can be written and expected", () => {

@@ -1,19 +1,22 @@
-import type { Access, Accesses } from "./access.ts"
+import type { RegisterAccess, RegisterHistory } from "./access.ts"
 
 /**
  * A short history that allows at least as much as the whole one: only the responses of `kept` count. Other reads are left out,
  * and other writes may or may not have taken effect.
  */
-export function relyingOn(kept: readonly Access[], { initial, all }: Accesses): Accesses {
-  const { near, gaps } = around(kept, all)
-  const needed = neededBy(kept, near)
-  const helps = ({ effect, to }: Access): boolean => effect === "certain" || needed.has(to)
-  const some = [...near.filter(helps), ...gaps.flatMap((gap) => merged(gap.filter(({ to }) => needed.has(to))))]
+export function relaxHistory(kept: readonly RegisterAccess[], { initial, all }: RegisterHistory): RegisterHistory {
+  const { near, gaps } = splitAround(kept, all)
+  const needed = findNeededValues(kept, near)
+  const helps = ({ effect, to }: RegisterAccess): boolean => effect === "certain" || needed.has(to)
+  const some = [...near.filter(helps), ...gaps.flatMap((gap) => mergeGap(gap.filter(({ to }) => needed.has(to))))]
   return { initial, all: some.sort((a, b) => a.request - b.request) }
 }
 
 /** The values that the kept accesses must find, and the values that a compare-and-set can turn into one of these. */
-function neededBy(kept: readonly Access[], near: readonly Access[]): ReadonlySet<string | undefined> {
+function findNeededValues(
+  kept: readonly RegisterAccess[],
+  near: readonly RegisterAccess[],
+): ReadonlySet<string | undefined> {
   const sources = new Map<string | undefined, Set<string | undefined>>()
   for (const { from, to } of near) if (from !== undefined) sources.set(to, (sources.get(to) ?? new Set()).add(from))
   const needed = new Set(kept.map(({ from }) => from))
@@ -22,11 +25,14 @@ function neededBy(kept: readonly Access[], near: readonly Access[]): ReadonlySet
 }
 
 /** The kept accesses with the writes that overlap them, and the writes in each gap between them. */
-function around(kept: readonly Access[], all: readonly Access[]): { near: Access[]; gaps: Access[][] } {
+function splitAround(
+  kept: readonly RegisterAccess[],
+  all: readonly RegisterAccess[],
+): { near: RegisterAccess[]; gaps: RegisterAccess[][] } {
   const ahead = kept.toSorted((a, b) => b.request - a.request)
   const end = kept.reduce((last, { answer }) => Math.max(last, answer), 0)
-  const near: Access[] = []
-  const gaps: Access[][] = [[]]
+  const near: RegisterAccess[] = []
+  const gaps: RegisterAccess[][] = [[]]
   let busyUntil = 0
   for (const one of all) {
     if (one.request > end) break
@@ -44,7 +50,7 @@ function around(kept: readonly Access[], all: readonly Access[]): { near: Access
 }
 
 /** Only the last write of a gap can be seen. So the first write of each value stands for all, if it needs no other value. */
-function merged(gap: readonly Access[]): readonly Access[] {
+function mergeGap(gap: readonly RegisterAccess[]): readonly RegisterAccess[] {
   const firsts = new Map(gap.toReversed().map((one) => [one.to, one]))
   return [...firsts.values()].map((one) => ({ ...one, from: undefined, effect: "possible" }))
 }

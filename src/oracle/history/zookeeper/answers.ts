@@ -1,40 +1,43 @@
-import { type Meaning, meaningOf } from "./errors.ts"
+import { classifyError, type ZooKeeperErrorClass } from "./errors.ts"
 import type { ZooKeeperEvent } from "./events.ts"
-import type { Ids } from "./ids.ts"
-import type { Notice } from "./model/notices.ts"
-import type { Answer, Shown } from "./model/operations.ts"
+import type { ZooKeeperIdReader } from "./ids.ts"
+import type { RecordedNotification } from "./model/notices.ts"
+import type { ObservedNodeFields, VisibleTreeResponse } from "./model/operations.ts"
 
 /** What a response says, as far as it was recorded. Undefined if nobody knows whether the request was done. */
-export function answerOf(event: ZooKeeperEvent, ids: Ids): Answer | undefined {
+export function readResponse(event: ZooKeeperEvent, ids: ZooKeeperIdReader): VisibleTreeResponse | undefined {
   const { type, f, path, value, exists, children, results, session } = event
   if (type === "info") return undefined
   const zxid = ids.zxid(event.zxid)
   if (type === "fail") {
-    const error = refusalIn(event)
+    const error = classifyRejection(event)
     return error === "unanswered" ? undefined : { error, ...(zxid !== undefined && { zxid }) }
   }
-  const node = shownIn(event, ids)
-  const answer: { -readonly [F in keyof Answer]: Answer[F] } = {
+  const node = readNodeFields(event, ids)
+  const response: { -readonly [F in keyof VisibleTreeResponse]: VisibleTreeResponse[F] } = {
     node: f === "get" && value !== undefined ? { value, ...node } : node,
   }
-  if (zxid !== undefined) answer.zxid = zxid
-  if (path !== undefined) answer.path = path
-  if (exists !== undefined) answer.exists = exists
-  if (event.stat === null && f === "exists") answer.exists ??= false
-  if (children !== undefined) answer.children = children
+  if (zxid !== undefined) response.zxid = zxid
+  if (path !== undefined) response.path = path
+  if (exists !== undefined) response.exists = exists
+  if (event.stat === null && f === "exists") response.exists ??= false
+  if (children !== undefined) response.children = children
   if (f === "multi" && results !== undefined)
-    answer.results = results.map((one) => ({ ...(one.path && { path: one.path }), node: shownIn(one, ids) }))
-  if (session !== undefined) answer.session = { name: String(session), id: ids.session(session) }
-  return answer
+    response.results = results.map((one) => ({ ...(one.path && { path: one.path }), node: readNodeFields(one, ids) }))
+  if (session !== undefined) response.session = { name: String(session), id: ids.session(session) }
+  return response
 }
 
 /** A recorder that names no error is taken at its word. An error that is not known may mean anything. */
-const refusalIn = ({ error }: ZooKeeperEvent): Meaning =>
-  error === undefined ? "other" : (meaningOf(error) ?? "unanswered")
+const classifyRejection = ({ error }: ZooKeeperEvent): ZooKeeperErrorClass =>
+  error === undefined ? "other" : (classifyError(error) ?? "unanswered")
 
-function shownIn({ version, stat }: Pick<ZooKeeperEvent, "version" | "stat">, ids: Ids): Shown {
-  const shown: { -readonly [F in keyof Shown]: Shown[F] } = {}
-  const show = <F extends keyof Shown>(field: F, given: Shown[F] | undefined): void => {
+function readNodeFields(
+  { version, stat }: Pick<ZooKeeperEvent, "version" | "stat">,
+  ids: ZooKeeperIdReader,
+): ObservedNodeFields {
+  const shown: { -readonly [F in keyof ObservedNodeFields]: ObservedNodeFields[F] } = {}
+  const show = <F extends keyof ObservedNodeFields>(field: F, given: ObservedNodeFields[F] | undefined): void => {
     if (given !== undefined) shown[field] = given
   }
   show("version", version ?? stat?.version)
@@ -50,7 +53,10 @@ function shownIn({ version, stat }: Pick<ZooKeeperEvent, "version" | "stat">, id
 }
 
 /** The event of a watch, if this is one. */
-export function noticeOf({ type, f, path, event, zxid }: ZooKeeperEvent, ids: Ids): Notice | undefined {
+export function readNotification(
+  { type, f, path, event, zxid }: ZooKeeperEvent,
+  ids: ZooKeeperIdReader,
+): RecordedNotification | undefined {
   if (type !== "event" || f !== "watch" || path === undefined || event === undefined) return undefined
   const number = ids.zxid(zxid)
   return { type: event, path, ...(number !== undefined && { zxid: number }) }

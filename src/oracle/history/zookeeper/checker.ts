@@ -1,16 +1,16 @@
-import type { Checked, Checker, Surroundings } from "../checker.ts"
-import { paced, unlessStopped } from "../read/limits.ts"
-import type { Line } from "../read/line.ts"
+import type { CheckerContext, HistoryChecker, HistoryCheckResult } from "../checker.ts"
+import { iterateUntilStopped, unlessStopped } from "../read/limits.ts"
+import type { HistoryLine } from "../read/line.ts"
 import type { ZooKeeperEvent } from "./events.ts"
-import { idsIn } from "./ids.ts"
-import { leftOutOf } from "./left-out.ts"
+import { createIdReader } from "./ids.ts"
+import { listUnchecked } from "./left-out.ts"
 import type { VisibleZooKeeperConfig } from "./model/model.ts"
-import { decided } from "./proof/decide.ts"
-import { explained } from "./proof/explain.ts"
-import { rulesFor } from "./rules.ts"
-import type { Tree } from "./search/tree.ts"
-import { stepsIn } from "./steps/steps-in.ts"
-import { nodeText } from "./text.ts"
+import { decide } from "./proof/decide.ts"
+import { explainViolation } from "./proof/explain.ts"
+import { inferRules } from "./rules.ts"
+import type { SearchTree } from "./search/tree.ts"
+import { buildSteps } from "./steps/steps-in.ts"
+import { formatNode } from "./text.ts"
 
 /**
  * Checks the tree of nodes as a whole, by looking for one order of all operations. It waits for the last line, because later
@@ -18,32 +18,32 @@ import { nodeText } from "./text.ts"
  */
 export function newZooKeeperChecker(
   config: VisibleZooKeeperConfig,
-  { shouldStop }: Surroundings<ZooKeeperEvent>,
-): Checker<ZooKeeperEvent> {
-  const lines: Line<ZooKeeperEvent>[] = []
+  { shouldStop }: CheckerContext<ZooKeeperEvent>,
+): HistoryChecker<ZooKeeperEvent> {
+  const lines: HistoryLine<ZooKeeperEvent>[] = []
   /** Many listings have the same names, and a long history should keep each once. */
   const names = new Map<string, string>()
-  function shared(name: string): string {
+  function intern(name: string): string {
     const known = names.get(name)
     if (known !== undefined) return known
     names.set(name, name)
     return name
   }
 
-  function end(): Checked {
-    const events = Array.from(paced(lines, shouldStop), ({ event }) => event)
-    const ids = idsIn(events)
-    const rules = rulesFor(config, events, ids)
-    const problem = { steps: stepsIn(paced(lines, shouldStop), rules, ids), nodes: config.nodes }
-    const decision = decided(problem, shouldStop)
+  function end(): HistoryCheckResult {
+    const events = Array.from(iterateUntilStopped(lines, shouldStop), ({ event }) => event)
+    const ids = createIdReader(events)
+    const rules = inferRules(config, events, ids)
+    const problem = { steps: buildSteps(iterateUntilStopped(lines, shouldStop), rules, ids), nodes: config.nodes }
+    const decision = decide(problem, shouldStop)
     const proofs = decision.kind === "violated" ? [decision.proof] : []
     return {
       parts: Math.min(lines.length, 1),
-      findings: proofs.map((proof) => ({ line: proof.line, explain: () => explained(problem, proof) })),
+      findings: proofs.map((proof) => ({ line: proof.line, explain: () => explainViolation(problem, proof) })),
       undecided: decision.kind === "undecided" ? [{ part: "/", line: decision.line }] : [],
-      leftOut: leftOutOf(lines, rules),
+      leftOut: listUnchecked(lines, rules),
       witness: () =>
-        decision.kind === "ordered" && lines.length > 0 ? [{ part: "/", lines: nodesIn(decision.tree) }] : [],
+        decision.kind === "ordered" && lines.length > 0 ? [{ part: "/", lines: formatNodes(decision.tree) }] : [],
     }
   }
 
@@ -52,7 +52,7 @@ export function newZooKeeperChecker(
       const { children } = line.event
       lines.push(
         Array.isArray(children) && line.request
-          ? { ...line, event: { ...line.event, children: children.map(shared) } }
+          ? { ...line, event: { ...line.event, children: children.map(intern) } }
           : line,
       )
       return true
@@ -61,10 +61,17 @@ export function newZooKeeperChecker(
   }
 }
 
-const stopped: Checked = { parts: 1, findings: [], undecided: [], isStopped: true, leftOut: [], witness: () => [] }
+const stopped: HistoryCheckResult = {
+  parts: 1,
+  findings: [],
+  undecided: [],
+  isStopped: true,
+  leftOut: [],
+  witness: () => [],
+}
 
-const nodesIn = (tree: Tree): readonly string[] =>
+const formatNodes = (tree: SearchTree): readonly string[] =>
   [...tree.all()]
     .filter(({ known }) => known.exists)
     .sort((a, b) => (a.path < b.path ? -1 : 1))
-    .map(({ path, known }) => nodeText(path, known))
+    .map(({ path, known }) => formatNode(path, known))

@@ -6,15 +6,15 @@ import { runs } from "../../../../test/thorough.ts"
 import { newRandom } from "../../../commands/vectors/vector.ts"
 import { upTo } from "../../../model/up-to.ts"
 import { historyOf } from "../read/history.ts"
-import { linesIn } from "../read/lines-in.ts"
+import { readLines } from "../read/lines-in.ts"
 import type { ZooKeeperEvent } from "./events.ts"
-import { idsIn } from "./ids.ts"
+import { createIdReader } from "./ids.ts"
 import { zooKeeperHistories } from "./index.ts"
-import { from, upTo as upToLine } from "./proof/excerpt.ts"
-import { focused } from "./proof/focus.ts"
+import { sliceFrom, sliceUpTo as upToLine } from "./proof/excerpt.ts"
+import { focusOnPaths } from "./proof/focus.ts"
 import { search } from "./search/search.ts"
 import { pathsOf } from "./steps/needs.ts"
-import { stepsIn } from "./steps/steps-in.ts"
+import { buildSteps } from "./steps/steps-in.ts"
 
 const tells = ["stat", "zxid", "version", "value"] as const
 
@@ -45,16 +45,16 @@ test("a correct history has an order, and no excerpt of it is impossible", () =>
   const effort = { stepLimit: 300, reach: Number.POSITIVE_INFINITY, breadth: 64, depth: 16, shouldStop: () => false }
   const outcomes = upTo(runs(160)).flatMap((seed) => {
     const events = generated(seed, { operations: 50, lost: 0.1 })
-    const lines = [...linesIn<ZooKeeperEvent>(zooKeeperHistories, historyOf(events))]
-    const steps = stepsIn(lines, { sync: "leader" }, idsIn(lines.map(({ event }) => event)))
+    const lines = [...readLines<ZooKeeperEvent>(zooKeeperHistories, historyOf(events))]
+    const steps = buildSteps(lines, { sync: "leader" }, createIdReader(lines.map(({ event }) => event)))
     expect(search({ steps, nodes: [] }, { ...effort, stepLimit: 10_000 }).kind, `seed ${seed}`).toBe("ordered")
     const { below } = newRandom(seed)
     const paths = steps.flatMap(pathsOf)
     return upTo(4).flatMap(() => {
       const cut = below(events.length)
-      const window = upToLine(from({ steps, nodes: [] }, cut), cut + below(40))
+      const window = upToLine(sliceFrom({ steps, nodes: [] }, cut), cut + below(40))
       const some = upTo(2).map(() => paths[below(paths.length)] as string)
-      return [window, focused(window, some, cut)].map((excerpt) => search(excerpt, effort).kind)
+      return [window, focusOnPaths(window, some, cut)].map((excerpt) => search(excerpt, effort).kind)
     })
   })
   expect(outcomes).not.toContain("impossible")

@@ -4,13 +4,13 @@ import type { TreeError } from "./model/operations.ts"
  * What an error says about a request. `other` rejects it for a reason that is not in the tree, such as missing rights.
  * `unanswered` leaves open whether it was done.
  */
-export type Meaning = TreeError | "other" | "unanswered"
+export type ZooKeeperErrorClass = TreeError | "other" | "unanswered"
 
 /**
  * ZooKeeper's codes, and what the clients call them: the Java client and Curator, the C client, kazoo, go-zookeeper and
  * node-zookeeper-client. Spellings that `plain` makes equal are listed once.
  */
-const errors: Readonly<Record<Meaning, readonly (readonly (string | number)[])[]>> = {
+const errors: Readonly<Record<ZooKeeperErrorClass, readonly (readonly (string | number)[])[]>> = {
   NoNode: [[-101, "NoNode", "node does not exist"]],
   BadVersion: [[-103, "BadVersion", "version conflict"]],
   NoChildrenForEphemerals: [[-108, "NoChildrenForEphemerals", "ephemeral nodes may not have children"]],
@@ -52,7 +52,7 @@ const errors: Readonly<Record<Meaning, readonly (readonly (string | number)[])[]
 }
 
 /** `NoNode`, `NO_NODE`, `no node`, `NoNodeError` and `NoNodeException` are the same name. */
-const plain = (name: string): string =>
+const normalize = (name: string): string =>
   /^-\d+$/.test(name)
     ? name
     : name
@@ -60,16 +60,16 @@ const plain = (name: string): string =>
         .replace(/[^a-z]/g, "")
         .replace(/(error)?(exception)?$/, "")
 
-const meanings: ReadonlyMap<string, Meaning> = new Map(
+const meanings: ReadonlyMap<string, ZooKeeperErrorClass> = new Map(
   Object.entries(errors).flatMap(([meaning, names]) =>
-    names.flat().map((name) => [plain(String(name)), meaning as Meaning] as const),
+    names.flat().map((name) => [normalize(String(name)), meaning as ZooKeeperErrorClass] as const),
   ),
 )
 
 /** Undefined for an error that no known client gives. */
-export function meaningOf(error: string): Meaning | undefined {
-  for (const name of namesIn(error)) {
-    const meaning = meanings.get(plain(name)) ?? meanings.get(plain(name.replace(/^(z|Err)/i, "")))
+export function classifyError(error: string): ZooKeeperErrorClass | undefined {
+  for (const name of splitNames(error)) {
+    const meaning = meanings.get(normalize(name)) ?? meanings.get(normalize(name.replace(/^(z|Err)/i, "")))
     if (meaning !== undefined) return meaning
   }
   return undefined
@@ -79,7 +79,7 @@ export function meaningOf(error: string): Meaning | undefined {
 export const withoutPath = (error: string): string => error.replace(/(\s+for\s+|[@\s]['"]?)\/.*/s, "").trim()
 
 /** The parts of a message that may be a name: `a.b.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /a`. */
-const namesIn = (error: string): readonly string[] =>
+const splitNames = (error: string): readonly string[] =>
   withoutPath(error)
     .split(/[:=$.()[\]']/)
     .map((part) => part.trim())

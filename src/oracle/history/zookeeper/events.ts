@@ -1,5 +1,5 @@
 import * as z from "zod"
-import { common, count, label, type Operations, value } from "../read/event-fields.ts"
+import { common, count, label, type OperationSchemas, value } from "../read/event-fields.ts"
 import type { HistoryEvent } from "../read/line.ts"
 
 const path = z.string().startsWith("/", "expected a path, such as /a")
@@ -22,14 +22,14 @@ const stat = z.looseObject({
   ephemeralOwner: long.optional(),
 })
 
-export type Stat = z.infer<typeof stat>
+export type RecordedStat = z.infer<typeof stat>
 
 /** Any response. Its error may be the number that ZooKeeper has for it. */
 const reply = common.extend({
   error: label.optional().meta({ description: "The error of a response: its name, its message or its code." }),
 })
 
-const answer = reply.extend({ zxid: long.optional(), stat: stat.nullable().optional(), version: count.optional() })
+const response = reply.extend({ zxid: long.optional(), stat: stat.nullable().optional(), version: count.optional() })
 
 const read = common.extend({
   path,
@@ -44,30 +44,30 @@ const part = z.looseObject({ f: z.enum(["create", "set", "delete", "check"]), pa
 const result = z.looseObject({ path: path.optional(), version: count.optional(), stat: stat.nullable().optional() })
 
 const createRequest = common.extend({ path, value: value.optional(), ...kinds })
-const createAnswer = answer.extend({ path: path.optional() })
+const createResponse = response.extend({ path: path.optional() })
 const setRequest = common.extend({ path, ...written })
 const deleteRequest = common.extend({ path, version: version.optional() })
-const getAnswer = answer.extend({ value: value.optional() })
-const existsAnswer = answer.extend({ exists: z.boolean().optional() })
-const childrenAnswer = answer.extend({ children: z.array(z.string()).optional() })
+const getResponse = response.extend({ value: value.optional() })
+const existsResponse = response.extend({ exists: z.boolean().optional() })
+const childrenResponse = response.extend({ children: z.array(z.string()).optional() })
 const multiRequest = common.extend({ operations: z.array(part) })
-const multiAnswer = answer.extend({ results: z.array(result).optional() })
-const connectAnswer = reply.extend({ session: z.union([z.string(), z.number()]).optional() })
+const multiResponse = response.extend({ results: z.array(result).optional() })
+const connectResponse = reply.extend({ session: z.union([z.string(), z.number()]).optional() })
 
 /** The operations of ZooKeeper's clients that a history can show. */
 export const zooKeeperOperations = {
-  connect: { request: common, answer: connectAnswer },
-  close: { request: common, answer: answer },
-  create: { request: createRequest, answer: createAnswer },
-  set: { request: setRequest, answer: answer },
-  delete: { request: deleteRequest, answer: answer },
-  check: { request: deleteRequest, answer: answer },
-  get: { request: read, answer: getAnswer },
-  exists: { request: read, answer: existsAnswer },
-  children: { request: read, answer: childrenAnswer },
-  multi: { request: multiRequest, answer: multiAnswer },
-  sync: { request: common, answer: answer },
-} as const satisfies Operations
+  connect: { request: common, answer: connectResponse },
+  close: { request: common, answer: response },
+  create: { request: createRequest, answer: createResponse },
+  set: { request: setRequest, answer: response },
+  delete: { request: deleteRequest, answer: response },
+  check: { request: deleteRequest, answer: response },
+  get: { request: read, answer: getResponse },
+  exists: { request: read, answer: existsResponse },
+  children: { request: read, answer: childrenResponse },
+  multi: { request: multiRequest, answer: multiResponse },
+  sync: { request: common, answer: response },
+} as const satisfies OperationSchemas
 
 const watchEvent = common.extend({
   path,
@@ -89,12 +89,12 @@ export const zooKeeperAdditions: readonly string[] = ["cversion", "pzxid", "numC
 type Fields = z.infer<typeof setRequest> &
   z.infer<typeof createRequest> &
   z.infer<typeof read> &
-  z.infer<typeof getAnswer> &
-  z.infer<typeof existsAnswer> &
-  z.infer<typeof childrenAnswer> &
+  z.infer<typeof getResponse> &
+  z.infer<typeof existsResponse> &
+  z.infer<typeof childrenResponse> &
   z.infer<typeof multiRequest> &
-  z.infer<typeof multiAnswer> &
-  z.infer<typeof connectAnswer> &
+  z.infer<typeof multiResponse> &
+  z.infer<typeof connectResponse> &
   Pick<z.infer<typeof watchEvent>, "event">
 
 /** An event with the fields of its operation; those of others are absent. */

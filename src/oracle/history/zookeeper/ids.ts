@@ -1,9 +1,9 @@
-import type { Stat, ZooKeeperEvent } from "./events.ts"
+import type { RecordedStat, ZooKeeperEvent } from "./events.ts"
 
 type Given = string | number | undefined
 
 /** Reads the numbers of 64 bits in one history. Each function returns nothing where there is no exact number. */
-export interface Ids {
+export interface ZooKeeperIdReader {
   /** A number with the order and the distances of the zxid, and with its epoch above the lowest 32 bits. */
   zxid(given: Given): number | undefined
   /** The session that a client has opened, in one spelling. */
@@ -13,14 +13,14 @@ export interface Ids {
 }
 
 /** Text of digits only can be decimal or hexadecimal. The other numbers of the history tell which. */
-export function idsIn(events: readonly ZooKeeperEvent[]): Ids {
+export function createIdReader(events: readonly ZooKeeperEvent[]): ZooKeeperIdReader {
   const zxids = new Set<Given>()
   const sessions = new Set<Given>()
   const owners = new Set<Given>()
   for (const event of events) {
     zxids.add(event.zxid)
     sessions.add(event.session)
-    for (const stat of statsIn(event)) {
+    for (const stat of listStats(event)) {
       zxids.add(stat.czxid).add(stat.mzxid).add(stat.pzxid)
       owners.add(stat.ephemeralOwner)
     }
@@ -29,9 +29,9 @@ export function idsIn(events: readonly ZooKeeperEvent[]): Ids {
 }
 
 /** All that a response says about nodes. */
-export function statsIn({ type, f, stat, results }: ZooKeeperEvent): readonly Stat[] {
+export function listStats({ type, f, stat, results }: ZooKeeperEvent): readonly RecordedStat[] {
   if (type !== "ok") return []
-  return [stat, ...(f === "multi" ? (results ?? []).map((one) => one.stat) : [])].filter((one): one is Stat =>
+  return [stat, ...(f === "multi" ? (results ?? []).map((one) => one.stat) : [])].filter((one): one is RecordedStat =>
     Boolean(one),
   )
 }
@@ -44,7 +44,7 @@ const isDigits = (given: Given): given is string => typeof given === "string" &&
 const isBareHex = (given: Given): boolean => typeof given === "string" && /^-?\d*[a-f][\da-f]*$/i.test(given)
 
 /** The 64 bits without a sign, so that Java's negative numbers equal their hexadecimal form. */
-function bitsOf(given: Given, areDigitsHex = false): bigint | undefined {
+function parseBits(given: Given, areDigitsHex = false): bigint | undefined {
   if (given === undefined || isRounded(given)) return undefined
   const [, sign, prefix, digits] = /^(-?)(0x)?([\da-f]+)$/i.exec(String(given)) ?? []
   if (digits === undefined) return undefined
@@ -54,26 +54,27 @@ function bitsOf(given: Given, areDigitsHex = false): bigint | undefined {
 }
 
 /** A session is hexadecimal if only then it equals one of the others. */
-function sessionReader(others: ReadonlySet<Given>): Ids["session"] {
-  const known = new Set([...others].map((other) => bitsOf(other)))
-  return (given) => bitsOf(given, !known.has(bitsOf(given)) && known.has(bitsOf(given, true)))?.toString()
+function sessionReader(others: ReadonlySet<Given>): ZooKeeperIdReader["session"] {
+  const known = new Set([...others].map((other) => parseBits(other)))
+  return (given) => parseBits(given, !known.has(parseBits(given)) && known.has(parseBits(given, true)))?.toString()
 }
 
 /** From this epoch on, a JavaScript number cannot hold every zxid. Such epochs get the next free numbers instead. */
 const epochsMax = 2 ** 20
 
-function zxidReader(all: readonly Given[]): Ids["zxid"] {
+function zxidReader(all: readonly Given[]): ZooKeeperIdReader["zxid"] {
   // An epoch counts its changes from 0, so the right reading has the smaller counts.
   const digits = all.filter(isDigits)
-  const counts = (isHex: boolean) => digits.reduce((sum, one) => sum + BigInt.asUintN(32, bitsOf(one, isHex) ?? 0n), 0n)
+  const counts = (isHex: boolean) =>
+    digits.reduce((sum, one) => sum + BigInt.asUintN(32, parseBits(one, isHex) ?? 0n), 0n)
   const areHex = digits.length > 0 && (all.some(isBareHex) || counts(true) < counts(false))
-  const epochOf = (given: Given) => Number((bitsOf(given, areHex) ?? 0n) >> 32n)
-  const large = all.filter((one) => smallOf(one) === undefined).map(epochOf)
+  const epochOf = (given: Given) => Number((parseBits(given, areHex) ?? 0n) >> 32n)
+  const large = all.filter((one) => parseSmallZxid(one) === undefined).map(epochOf)
   const epochs = [...new Set(large)].filter((epoch) => epoch >= epochsMax).sort((a, b) => a - b)
   return (given) => {
-    const small = smallOf(given)
+    const small = parseSmallZxid(given)
     if (small !== undefined) return small
-    const bits = bitsOf(given, areHex)
+    const bits = parseBits(given, areHex)
     // A negative zxid means that there is none.
     if (bits === undefined || bits >= 2n ** 63n) return undefined
     const index = epochs.indexOf(epochOf(given))
@@ -82,7 +83,7 @@ function zxidReader(all: readonly Given[]): Ids["zxid"] {
 }
 
 /** The usual zxid, which needs no further thought. */
-function smallOf(given: Given): number | undefined {
+function parseSmallZxid(given: Given): number | undefined {
   const number = typeof given === "number" || String(given).startsWith("0x") ? Number(given) : -1
   return Number.isInteger(number) && number >= 0 && number < epochsMax * 2 ** 32 ? number : undefined
 }

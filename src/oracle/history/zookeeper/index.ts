@@ -1,4 +1,4 @@
-import type { JudgedSystem } from "../judged-system.ts"
+import type { HistorySystem } from "../judged-system.ts"
 import { newZooKeeperChecker } from "./checker.ts"
 import { type ZooKeeperEvent, zooKeeperAdditions, zooKeeperNotices, zooKeeperOperations } from "./events.ts"
 import type { VisibleZooKeeperConfig } from "./model/model.ts"
@@ -6,7 +6,7 @@ import { zooKeeperSettings } from "./settings.ts"
 import { textOf } from "./text.ts"
 
 /** Histories of ZooKeeper, and of stores that speak its protocol. */
-export const zooKeeperHistories: JudgedSystem<ZooKeeperEvent, VisibleZooKeeperConfig> = {
+export const zooKeeperHistories: HistorySystem<ZooKeeperEvent, VisibleZooKeeperConfig> = {
   name: "zookeeper",
   operations: zooKeeperOperations,
   notices: zooKeeperNotices,

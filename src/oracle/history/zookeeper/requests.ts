@@ -1,8 +1,8 @@
 import type { ZooKeeperEvent } from "./events.ts"
-import type { Operation, Write } from "./model/operations.ts"
+import type { VisibleTreeOperation, VisibleTreeWrite } from "./model/operations.ts"
 
 /** The operation that a client requests. */
-export function operationOf(event: ZooKeeperEvent): Operation {
+export function toOperation(event: ZooKeeperEvent): VisibleTreeOperation {
   const { f, path = "/", watch, final: isFinal, operations = [] } = event
   switch (f) {
     case "get":
@@ -10,12 +10,12 @@ export function operationOf(event: ZooKeeperEvent): Operation {
     case "children":
       return { f, path, ...(watch !== undefined && { watch }), ...(isFinal !== undefined && { final: isFinal }) }
     case "multi":
-      return { f, operations: operations.map(writeOf) }
+      return { f, operations: operations.map(toWrite) }
     case "create":
     case "set":
     case "delete":
     case "check":
-      return writeOf({ ...event, f, path })
+      return toWrite({ ...event, f, path })
     case "connect":
     case "close":
       return { f }
@@ -24,9 +24,10 @@ export function operationOf(event: ZooKeeperEvent): Operation {
   }
 }
 
-type Given = Pick<ZooKeeperEvent, "value" | "version" | "ephemeral" | "sequential"> & Pick<Write, "f" | "path">
+type Given = Pick<ZooKeeperEvent, "value" | "version" | "ephemeral" | "sequential"> &
+  Pick<VisibleTreeWrite, "f" | "path">
 
-function writeOf({ f, path, value, version, ephemeral, sequential }: Given): Write {
+function toWrite({ f, path, value, version, ephemeral, sequential }: Given): VisibleTreeWrite {
   const data = value === undefined ? {} : { value }
   const expected = version === undefined ? {} : { version }
   if (f === "set") return { f, path, ...data, ...expected }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { done, type Event, judge, verdict } from "../../../../test/zookeeper-events.ts"
-import { meaningOf } from "./errors.ts"
+import { classifyError } from "./errors.ts"
 
 const empty = { nodes: [] }
 const start = done(0, { f: "create", path: "/a", value: "old" })
@@ -26,7 +26,7 @@ describe("errors", () => {
     ["other", ["NoAuthError", "zk: invalid ACL specified"]],
     [undefined, ["no node responds", "EPIPE", "-999", ""]],
   ])("mean %s: %s", (meaning, errors) => {
-    expect(errors.map(meaningOf)).toEqual(errors.map(() => meaning))
+    expect(errors.map(classifyError)).toEqual(errors.map(() => meaning))
   })
 
   test("may be numbers", () => {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import type { Call, Generated } from "./feature.ts"
+import type { CommandCall, CommandGenerator } from "./feature.ts"
 
 /** No API of Kafka has more versions. */
 const oldest = 19
@@ -7,7 +7,7 @@ const oldest = 19
 const age = fc.oneof(fc.constant(0), fc.nat(oldest))
 
 /** All calls of one command. */
-export function callsOf(name: string, { takes }: Generated): fc.Arbitrary<Call> {
+export function callArbitrary(name: string, { takes }: CommandGenerator): fc.Arbitrary<CommandCall> {
   return fc.record({ command: fc.constant(name), age, ...takes }, { noNullPrototype: true })
 }
 
@@ -15,8 +15,12 @@ export function callsOf(name: string, { takes }: Generated): fc.Arbitrary<Call> 
  * The calls of one run. Half of the runs leave out a third of the commands, so that a command that goes wrong does not hide
  * the others.
  */
-export function drawCalls(commands: ReadonlyMap<string, Generated>, seed: number, mostCalls = 30): readonly Call[] {
-  const all = [...commands].map(([name, one]) => ({ weight: one.weight, arbitrary: callsOf(name, one) }))
+export function generateCalls(
+  commands: ReadonlyMap<string, CommandGenerator>,
+  seed: number,
+  mostCalls = 30,
+): readonly CommandCall[] {
+  const all = [...commands].map(([name, one]) => ({ weight: one.weight, arbitrary: callArbitrary(name, one) }))
   const size = Math.ceil((all.length * 2) / 3)
   const chosen = fc.oneof(fc.constant(all), fc.subarray(all, { minLength: size, maxLength: size }))
   const calls = chosen.chain((some) => fc.array(fc.oneof(...some), { minLength: mostCalls / 3, maxLength: mostCalls }))

@@ -1,12 +1,21 @@
 import { expect, test } from "vitest"
-import { checksOf, type Exchange } from "./exchange.ts"
-import { rightAnswers } from "./imagine.ts"
+import { checkResponse, type StrictExchange } from "./exchange.ts"
+import { listAllowedResponses } from "./imagine.ts"
 import { anyError, atLeast } from "./pattern.ts"
-import { convention, guarantee, named } from "./rule.ts"
+import { convention, defineRules, guarantee } from "./rule.ts"
 import { printable } from "./text.ts"
 
-const { wide, exact, other } = named({ wide: guarantee("", ""), exact: convention("", ""), other: guarantee("", "") })
-const exchange = (...expectations: Exchange["expect"]) => ({ f: "f", request: {}, says: "", expect: expectations })
+const { wide, exact, other } = defineRules({
+  wide: guarantee("", ""),
+  exact: convention("", ""),
+  other: guarantee("", ""),
+})
+const exchange = (...expectations: StrictExchange["expect"]) => ({
+  f: "f",
+  request: {},
+  says: "",
+  expect: expectations,
+})
 const write = exchange([wide, { offset: atLeast(3) }], [exact, { offset: 3 }], [other, { start: 0 }])
 const refusal = exchange([wide, anyError("A")], [exact, { error: "A" }, { error: "B" }])
 
@@ -19,12 +28,15 @@ test.each([
   [refusal, { error: "C" }, "wide !exact"],
   [refusal, { offset: 3 }, "!wide"],
 ])("one cause breaks one rule, and a field that is lacking is not counted (%#)", (asked, answer, checked) => {
-  const names = checksOf(asked, answer).map(({ expectation: [rule], isKept }) => (isKept ? "" : "!") + rule.name)
+  const names = checkResponse(asked, answer).map(({ expectation: [rule], isKept }) => (isKept ? "" : "!") + rule.name)
   expect(names.join(" ")).toBe(checked)
 })
 
 test("the right answers keep all rules", () => {
-  expect([write, refusal].map(rightAnswers)).toEqual([[{ offset: 3, start: 0 }], [{ error: "A" }, { error: "B" }]])
+  expect([write, refusal].map(listAllowedResponses)).toEqual([
+    [{ offset: 3, start: 0 }],
+    [{ error: "A" }, { error: "B" }],
+  ])
 })
 
 test("text of a server is cut, and cannot steer a terminal", () => {

@@ -1,11 +1,11 @@
 import * as fc from "fast-check"
-import type { Steps } from "./exchange.ts"
-import type { Rule } from "./rule.ts"
+import type { ExchangeSteps } from "./exchange.ts"
+import type { StrictRule } from "./rule.ts"
 
 type Argument = string | number | boolean
 
 /** A command of a run, as it is generated, shrunk and saved. */
-export interface Call {
+export interface CommandCall {
   readonly command: string
   /** Chooses the API versions of its requests. 0 is the newest that both sides know, 1 the one before, and so on, in a circle. */
   readonly age: number
@@ -13,15 +13,15 @@ export interface Call {
 }
 
 /** What it takes to generate and shrink the calls of a command. */
-export interface Generated {
+export interface CommandGenerator {
   /** How often it is generated, relative to the other commands of a run. */
   readonly weight: number
   readonly takes: { readonly [name: string]: fc.Arbitrary<Argument> }
 }
 
 /** Something that a client does, in one request or in a few. */
-export interface Command<State> extends Generated {
-  play(state: State, call: Call): Steps
+export interface StrictCommand<State> extends CommandGenerator {
+  play(state: State, call: CommandCall): ExchangeSteps
 }
 
 /**
@@ -31,9 +31,9 @@ export interface Command<State> extends Generated {
 export function command<State, Arguments extends { readonly [name: string]: Argument }>(
   weight: number,
   takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
-  play: (state: State, given: Arguments) => Steps,
-): Command<State> {
-  return { weight, takes, play: (state, call) => play(state, call as unknown as Arguments) }
+  run: (state: State, given: Arguments) => ExchangeSteps,
+): StrictCommand<State> {
+  return { weight, takes, play: (state, call) => run(state, call as unknown as Arguments) }
 }
 
 /** One of some values. Shrinking tries the first. */
@@ -41,10 +41,10 @@ export const oneOf = <const Value extends Argument>(...values: readonly Value[])
   fc.constantFrom(...values)
 
 /** A row of the report. Its runs mix its own commands with a few that give them something to work on. */
-export interface Feature<State, Offer> {
+export interface StrictFeature<State, Offer> {
   readonly name: string
-  readonly rules: Readonly<Record<string, Rule>>
-  readonly commands: Readonly<Record<string, Command<State>>>
+  readonly rules: Readonly<Record<string, StrictRule>>
+  readonly commands: Readonly<Record<string, StrictCommand<State>>>
   /** Names of commands of other features. */
   readonly uses?: readonly string[]
   /** What the server would have to offer, in a few words, if it does not. */
@@ -55,13 +55,13 @@ export interface Feature<State, Offer> {
 export interface StrictModel<State = unknown, Offer = unknown> {
   /** "Kafka" */
   readonly title: string
-  readonly features: readonly Feature<State, Offer>[]
+  readonly features: readonly StrictFeature<State, Offer>[]
   /** Begins a run, and returns its state. */
-  begin(offer: Offer): Steps<State>
+  begin(offer: Offer): ExchangeSteps<State>
 }
 
-export function commandsOf<State>(
-  features: readonly Pick<Feature<State, never>, "commands">[],
-): ReadonlyMap<string, Command<State>> {
+export function collectCommands<State>(
+  features: readonly Pick<StrictFeature<State, never>, "commands">[],
+): ReadonlyMap<string, StrictCommand<State>> {
   return new Map(features.flatMap(({ commands }) => Object.entries(commands)))
 }

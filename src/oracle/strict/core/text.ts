@@ -1,5 +1,5 @@
-import { type Exchange, type Expectation, fieldsOf } from "./exchange.ts"
-import { type Fields, Matcher } from "./pattern.ts"
+import { fieldsOf, type RuleExpectation, type StrictExchange } from "./exchange.ts"
+import { type ExchangeFields, FieldMatcher } from "./pattern.ts"
 
 /** A server can send any amount of text. */
 const longest = 300
@@ -7,16 +7,16 @@ const longest = 300
 /** "highWatermark" as "high watermark". */
 const words = (field: string): string => field.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
-function valueText(value: unknown): string {
-  if (value instanceof Matcher) return value.says
-  if (Array.isArray(value)) return `[${value.slice(0, longest).map(valueText).join(", ")}]`
-  if (typeof value === "object" && value !== null) return `{${fieldsText(value as Fields)}}`
+function formatValue(value: unknown): string {
+  if (value instanceof FieldMatcher) return value.says
+  if (Array.isArray(value)) return `[${value.slice(0, longest).map(formatValue).join(", ")}]`
+  if (typeof value === "object" && value !== null) return `{${formatFields(value as ExchangeFields)}}`
   return value === "" ? '""' : String(value)
 }
 
-function fieldsText(fields: Fields): string {
+function formatFields(fields: ExchangeFields): string {
   return Object.entries(fields)
-    .map(([field, value]) => (field === "error" ? valueText(value) : `${words(field)} ${valueText(value)}`))
+    .map(([field, value]) => (field === "error" ? formatValue(value) : `${words(field)} ${formatValue(value)}`))
     .join(", ")
 }
 
@@ -27,14 +27,18 @@ export function printable(text: string): string {
 }
 
 /** The fields of a response that an expectation is about. Without one, those of the first expectation. */
-export function answerText({ expect }: Exchange, answer: Fields, about: Expectation | undefined = expect[0]): string {
+export function formatResponse(
+  { expect }: StrictExchange,
+  response: ExchangeFields,
+  about: RuleExpectation | undefined = expect[0],
+): string {
   let shown: readonly string[] = []
-  if (answer.error !== undefined) shown = ["error"]
+  if (response.error !== undefined) shown = ["error"]
   else if (about !== undefined) shown = fieldsOf(about)
-  const given = shown.filter((field) => answer[field] !== undefined)
-  return printable(fieldsText(Object.fromEntries(given.map((field) => [field, answer[field]])))) || "ok"
+  const given = shown.filter((field) => response[field] !== undefined)
+  return printable(formatFields(Object.fromEntries(given.map((field) => [field, response[field]])))) || "ok"
 }
 
-export function allowedText([, ...allowed]: Expectation): string {
-  return printable([...new Set(allowed.map((pattern) => fieldsText(pattern) || "ok"))].join(" or "))
+export function formatAllowed([, ...allowed]: RuleExpectation): string {
+  return printable([...new Set(allowed.map((pattern) => formatFields(pattern) || "ok"))].join(" or "))
 }

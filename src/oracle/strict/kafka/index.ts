@@ -13,10 +13,10 @@ import { topicsFeature } from "./logs/topics.ts"
 import { idempotence } from "./producers/idempotence.ts"
 import { newProducers } from "./producers/state.ts"
 import { kip890Transactions, transactions } from "./producers/transactions.ts"
-import type { Offer, State } from "./state.ts"
+import type { KafkaCapabilities, StrictKafkaState } from "./state.ts"
 
 /** A healthy Kafka cluster, as one client sees it. Each run has one topic, which begins with two partitions. */
-export const kafkaModel: StrictModel<State, Offer> = {
+export const kafkaModel: StrictModel<StrictKafkaState, KafkaCapabilities> = {
   title: "Kafka",
   features: [
     metadataFeature,
@@ -33,7 +33,13 @@ export const kafkaModel: StrictModel<State, Offer> = {
     consumerGroups,
   ],
   *begin(offer) {
-    const state: State = { offer, partitions: undefined, records: 0, producers: newProducers(), groups: newGroups() }
+    const state: StrictKafkaState = {
+      offer,
+      partitions: undefined,
+      records: 0,
+      producers: newProducers(),
+      groups: newGroups(),
+    }
     yield* createTopic(state, 2)
     return state
   },

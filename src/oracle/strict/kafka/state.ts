@@ -1,9 +1,9 @@
-import type { Groups } from "./groups/state.ts"
-import type { KafkaRecord } from "./operations/logs.ts"
-import type { Producers } from "./producers/state.ts"
+import type { StrictGroups } from "./groups/state.ts"
+import type { StrictRecord } from "./operations/logs.ts"
+import type { StrictProducers } from "./producers/state.ts"
 
 /** What a cluster says about itself. */
-export interface Offer {
+export interface KafkaCapabilities {
   readonly brokers: number
   /** The versions that both sides know, by the name of the API. */
   readonly versions: { readonly [api: string]: readonly [first: number, last: number] | undefined }
@@ -15,27 +15,27 @@ export interface Offer {
 }
 
 /** For `lacks` of a feature: those of some APIs that a cluster does not offer. */
-export const needs =
+export const requireApis =
   (...apis: readonly string[]) =>
-  ({ versions }: Offer): string | undefined =>
+  ({ versions }: KafkaCapabilities): string | undefined =>
     apis.filter((api) => versions[api] === undefined).join(", ") || undefined
 
 /** The records of one transaction share this object. */
-export interface Transaction {
+export interface StrictTransaction {
   outcome: "open" | "committed" | "aborted"
 }
 
-export interface Entry extends KafkaRecord {
+export interface StrictLogEntry extends StrictRecord {
   readonly offset: number
   /** The offset of the first record of its batch. */
   readonly batch: number
-  readonly transaction?: Transaction | undefined
+  readonly transaction?: StrictTransaction | undefined
 }
 
-export interface Partition {
+export interface StrictPartition {
   readonly index: number
   /** All records that were written, also deleted ones. Markers take offsets, and have no entry. */
-  readonly log: Entry[]
+  readonly log: StrictLogEntry[]
   start: number
   /** The next offset. */
   end: number
@@ -44,10 +44,10 @@ export interface Partition {
 }
 
 /** What a healthy cluster holds for one run. */
-export interface State {
-  readonly offer: Offer
+export interface StrictKafkaState {
+  readonly offer: KafkaCapabilities
   /** The partitions of the run's topic. Undefined while it is deleted. */
-  partitions: Partition[] | undefined
+  partitions: StrictPartition[] | undefined
   /** Set by a feature whose state depends on the partitions. No command then deletes the topic or adds partitions. */
   keepsTopic?: boolean
   topicId?: string | undefined
@@ -55,41 +55,41 @@ export interface State {
   oldTopicId?: string | undefined
   /** How many records were made. Each has a value of its own. */
   records: number
-  readonly producers: Producers
-  readonly groups: Groups
+  readonly producers: StrictProducers
+  readonly groups: StrictGroups
 }
 
-export const newPartition = (index: number): Partition => ({ index, log: [], start: 0, end: 0, mayLag: false })
+export const newPartition = (index: number): StrictPartition => ({ index, log: [], start: 0, end: 0, mayLag: false })
 
 /** The partition that an argument of a command stands for. A topic may have only one, or be deleted. */
-export const partitionAt = ({ partitions }: State, choice: number): Partition | undefined =>
+export const partitionAt = ({ partitions }: StrictKafkaState, choice: number): StrictPartition | undefined =>
   partitions?.[choice % partitions.length]
 
 /** The offset after the last record. Markers may follow. */
-export const recordsEnd = ({ log }: Partition): number => (log.at(-1)?.offset ?? -1) + 1
+export const recordsEnd = ({ log }: StrictPartition): number => (log.at(-1)?.offset ?? -1) + 1
 
 /** Each offset holds a record, and none is part of a transaction. */
-export const isPlain = ({ log, end }: Partition): boolean =>
+export const isPlain = ({ log, end }: StrictPartition): boolean =>
   log.length === end && log.every(({ transaction }) => transaction === undefined)
 
 /** The first offset of the oldest open transaction, or the end. */
-export function lastStableOffset({ log, start, end }: Partition): number {
+export function lastStableOffset({ log, start, end }: StrictPartition): number {
   return Math.max(start, log.find(({ transaction }) => transaction?.outcome === "open")?.offset ?? end)
 }
 
 /** The model takes the offset from the response, so that it can follow a server that leaves gaps. */
 export function append(
-  partition: Partition,
+  partition: StrictPartition,
   batch: number,
-  records: readonly KafkaRecord[],
-  transaction?: Transaction,
+  records: readonly StrictRecord[],
+  transaction?: StrictTransaction,
 ): void {
   partition.log.push(...records.map((record, index) => ({ ...record, offset: batch + index, batch, transaction })))
   partition.end = batch + records.length
 }
 
 /** Plain records with the values r1, r2 and so on. Their times are 10 ms apart. */
-export function newRecords(state: State, count: number): readonly KafkaRecord[] {
+export function newRecords(state: StrictKafkaState, count: number): readonly StrictRecord[] {
   return Array.from({ length: count }, () => {
     state.records += 1
     return { key: null, value: `r${state.records}`, headers: [], time: 10 * state.records }

@@ -2,8 +2,8 @@ import * as fc from "fast-check"
 import { listChildren, parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree } from "../../../model/zookeeper/state.ts"
 import { oneOf } from "../core/feature.ts"
-import type { Part } from "./operations.ts"
-import { newValue, type State } from "./state.ts"
+import type { StrictWritePart } from "./operations.ts"
+import { newValue, type StrictZooKeeperState } from "./state.ts"
 
 /** "/ab" begins like "/a", and is no child of it. */
 const usualPaths = ["/a", "/ab", "/a/x", "/a/y", "/a/x/z"] as const
@@ -18,34 +18,34 @@ export const anyRead = oneOf("get", "exists", "children")
 const pick = (paths: readonly string[], place: number): string => paths[place % paths.length] ?? "/a"
 
 /** A node that may exist or not, as may its parent. */
-export const somePath = (place: number): string => pick(usualPaths, place)
+export const pickAnyPath = (place: number): string => pick(usualPaths, place)
 
 /** A node that exists. The root comes last. */
-export const livePath = ({ nodes }: DataTree, place: number): string =>
+export const pickExistingPath = ({ nodes }: DataTree, place: number): string =>
   pick([...Object.keys(nodes).filter((path) => path !== "/"), "/"], place)
 
 export const childOf = (parent: string, name: string): string => `${parent === "/" ? "" : parent}/${name}`
 
 /** A path on which a write succeeds, if there is one. */
-export function pathFor(tree: DataTree, f: Part["f"], place: number): string {
+export function pickValidPath(tree: DataTree, f: StrictWritePart["f"], place: number): string {
   const { nodes } = tree
   if (f === "create")
     return pick(
       usualPaths.filter((path) => !nodes[path] && nodes[parentOf(path)]?.ephemeralOwner === null),
       place,
     )
-  if (f !== "delete") return livePath(tree, place)
+  if (f !== "delete") return pickExistingPath(tree, place)
   return pick(
     Object.keys(nodes).filter((path) => path !== "/" && listChildren(tree, path).length === 0),
     place,
   )
 }
 
-export const partAt = (state: State, f: Part["f"], path: string): Part =>
+export const createPart = (state: StrictZooKeeperState, f: StrictWritePart["f"], path: string): StrictWritePart =>
   f === "create" || f === "set" ? { f, path, value: newValue(state) } : { f, path }
 
 /** The part requires a version that is `offset` beside that of its node. */
-export function withVersion({ nodes }: DataTree, part: Part, offset: number): Part {
+export function withVersion({ nodes }: DataTree, part: StrictWritePart, offset: number): StrictWritePart {
   const version = (nodes[part.path]?.version ?? 0) + offset
   return { ...part, version: version < 0 ? 1 : version }
 }

@@ -1,14 +1,20 @@
-import type { Expectation, Steps } from "../core/exchange.ts"
-import { Matcher } from "../core/pattern.ts"
-import type { Rule } from "../core/rule.ts"
-import { ask, type Operations } from "./operations.ts"
+import type { ExchangeSteps, RuleExpectation } from "../core/exchange.ts"
+import { FieldMatcher } from "../core/pattern.ts"
+import type { StrictRule } from "../core/rule.ts"
+import { ask, type StrictZooKeeperOperations } from "./operations.ts"
 import { watchRules } from "./rules/watches.ts"
-import { by, type Due, now, type Session, type State } from "./state.ts"
-import { eventText } from "./watches.ts"
+import {
+  describeInSession,
+  now,
+  type PendingWatchEvent,
+  type StrictSession,
+  type StrictZooKeeperState,
+} from "./state.ts"
+import { describeEvent } from "./watches.ts"
 
 type Events = readonly string[]
 
-type Expected = Expectation<Operations["events"]["answer"]>
+type Expected = RuleExpectation<StrictZooKeeperOperations["events"]["answer"]>
 
 /** Removes one occurrence for each of `others`. */
 export function without(events: Events, others: Events): Events {
@@ -20,10 +26,10 @@ export function without(events: Events, others: Events): Events {
   return left
 }
 
-const textsOf = (due: readonly Due[]): Events => due.map(({ event }) => event)
+const textsOf = (due: readonly PendingWatchEvent[]): Events => due.map(({ event }) => event)
 
 /** Checks the events of a session after a response. While the session may lag, more events may be on their way. */
-export function* checkEvents(state: State, session: Session): Steps {
+export function* checkEvents(state: StrictZooKeeperState, session: StrictSession): ExchangeSteps {
   const { checked, due, seen } = session
   const isCurrent = seen === now(state)
   const required = due.filter(({ rule, moment }) => rule !== undefined && moment <= seen)
@@ -31,16 +37,16 @@ export function* checkEvents(state: State, session: Session): Steps {
   if (checked === undefined || !hasNews || state.isLost) return
 
   const awaited = textsOf(required)
-  const happened = state.log.slice(checked + 1).flatMap(({ changes }) => changes.map(eventText))
+  const happened = state.log.slice(checked + 1).flatMap(({ changes }) => changes.map(describeEvent))
   const extra = (events: Events): Events => without(events, textsOf(due))
   const hasCause = (events: Events): boolean => extra(events).every((event) => happened.includes(event))
-  const rule = (kept: Rule, test: (events: Events) => boolean): Expected => [
+  const rule = (kept: StrictRule, test: (events: Events) => boolean): Expected => [
     kept,
-    { events: new Matcher(`[${awaited.join(", ")}]`, awaited, test) },
+    { events: new FieldMatcher(`[${awaited.join(", ")}]`, awaited, test) },
   ]
   const expect = [
     ...required.map(({ rule: owed }, at) =>
-      rule(owed as Rule, (events) => without(awaited.slice(0, at + 1), events).length === 0),
+      rule(owed as StrictRule, (events) => without(awaited.slice(0, at + 1), events).length === 0),
     ),
     rule(watchRules["events-have-a-cause"], hasCause),
     rule(watchRules["watches-fire-once"], (events) => extra(events).length === 0),
@@ -50,7 +56,10 @@ export function* checkEvents(state: State, session: Session): Steps {
   if (required.length > 0) expect.push([watchRules["events-come-before-answers"], { late: [] }])
 
   const request = { session: session.number, awaited, keep: !isCurrent }
-  const { events = [] } = yield* ask("events", request, { says: by(session, "events up to its last response"), expect })
+  const { events = [] } = yield* ask("events", request, {
+    says: describeInSession(session, "events up to its last response"),
+    expect,
+  })
   // Nobody knows which watches are left after a missing or a false event.
   state.isLost ||= without(awaited, events).length > 0 || !hasCause(events)
   if (!isCurrent) return
@@ -59,7 +68,7 @@ export function* checkEvents(state: State, session: Session): Steps {
 }
 
 /** The events of one write may come in any order. */
-function isInOrder(events: Events, required: readonly Due[]): boolean {
+function isInOrder(events: Events, required: readonly PendingWatchEvent[]): boolean {
   let start = 0
   let end = 0
   return required.every(({ event, moment }, at) => {

@@ -1,35 +1,42 @@
-import { Matcher } from "../core/pattern.ts"
-import type { Expected } from "./operations.ts"
-import type { Done } from "./plan.ts"
+import { FieldMatcher } from "../core/pattern.ts"
+import type { TreeExpectation } from "./operations.ts"
+import type { AppliedWritePart } from "./plan.ts"
 import { nodeRules, sequenceRules } from "./rules/nodes.ts"
-import type { State } from "./state.ts"
+import type { StrictZooKeeperState } from "./state.ts"
 
 const digits = 10
 
-const createsIn = (done: readonly Done[]): readonly Done[] => done.filter(({ f }) => f === "create")
+const createsIn = (done: readonly AppliedWritePart[]): readonly AppliedWritePart[] =>
+  done.filter(({ f }) => f === "create")
 
 /** The paths that the creates of a write must return. */
-export function nameExpectations(state: State, done: readonly Done[]): readonly Expected[] {
+export function expectNames(
+  state: StrictZooKeeperState,
+  done: readonly AppliedWritePart[],
+): readonly TreeExpectation[] {
   const creates = createsIn(done)
   const created = creates.map(({ path }) => path)
   if (creates.length === 0) return []
   if (!creates.some(({ sequential }) => sequential)) return [[nodeRules["create-returns-its-path"], { created }]]
-  const fits = (paths: readonly string[]): boolean => namedAs(new Map(state.numbers), done, paths) !== undefined
-  const says = `such as [${created.join(", ")}], with ten digits above all earlier numbers`
+  const fits = (paths: readonly string[]): boolean => applyNames(new Map(state.numbers), done, paths) !== undefined
+  const description = `such as [${created.join(", ")}], with ten digits above all earlier numbers`
   return [
-    [sequenceRules["sequence-numbers-rise"], { created: new Matcher<readonly string[]>(says, created, fits) }],
+    [
+      sequenceRules["sequence-numbers-rise"],
+      { created: new FieldMatcher<readonly string[]>(description, created, fits) },
+    ],
     [sequenceRules["sequence-numbers-count-creates"], { created }],
   ]
 }
 
 /** The parts with the paths that the server chose, or undefined if it may not choose them. Their numbers go into `numbers`. */
-export function namedAs(
+export function applyNames(
   numbers: Map<string, number>,
-  done: readonly Done[],
+  done: readonly AppliedWritePart[],
   paths: readonly string[],
-): readonly Done[] | undefined {
+): readonly AppliedWritePart[] | undefined {
   const creates = createsIn(done)
-  const fits = ({ path, sequential, parent }: Done, at: number): boolean => {
+  const fits = ({ path, sequential, parent }: AppliedWritePart, at: number): boolean => {
     const given = paths[at] ?? ""
     if (!sequential) return given === path
     const number = given.slice(-digits)

@@ -1,7 +1,7 @@
-import { askOf, type Expectation } from "../core/exchange.ts"
+import { createAsk, type RuleExpectation } from "../core/exchange.ts"
 
 /** A write, alone or in a multi. Paths are below the root of the run. */
-export interface Part {
+export interface StrictWritePart {
   readonly f: "create" | "set" | "delete" | "check"
   readonly path: string
   readonly value?: string | null
@@ -10,18 +10,18 @@ export interface Part {
   readonly sequential?: boolean
 }
 
-export type Write = Part | { readonly f: "multi"; readonly operations: readonly Part[] }
+export type StrictTreeWrite = StrictWritePart | { readonly f: "multi"; readonly operations: readonly StrictWritePart[] }
 
-export interface Read {
+export interface StrictTreeRead {
   readonly f: "get" | "exists" | "children"
   readonly path: string
   readonly watch?: boolean
 }
 
-export type Operation = Write | Read | { readonly f: "sync"; readonly path: string }
+export type StrictTreeOperation = StrictTreeWrite | StrictTreeRead | { readonly f: "sync"; readonly path: string }
 
 /** The fields of all responses to operations. Each response has some of them. */
-export interface Said {
+export interface StrictTreeResponse {
   readonly zxid: number
   readonly value: string
   readonly isNull: boolean
@@ -45,9 +45,9 @@ export interface Said {
   readonly mtime: number
 }
 
-export type Expected = Expectation<Said>
+export type TreeExpectation = RuleExpectation<StrictTreeResponse>
 
-export type WatchKind = "data" | "exists" | "children"
+export type StrictWatchKind = "data" | "exists" | "children"
 
 interface InSession<Request = object, Answer = object> {
   readonly request: { readonly session: number } & Request
@@ -60,18 +60,19 @@ type AtServer = { readonly server: number }
 type Resumed = { readonly sameSession: boolean }
 
 /** The requests of the model. Sessions are numbered from 1 in each run. */
-export interface Operations extends Record<Operation["f"], InSession<{ readonly operation: Operation }, Said>> {
-  createRoot: { readonly request: object; readonly answer: Said }
+export interface StrictZooKeeperOperations
+  extends Record<StrictTreeOperation["f"], InSession<{ readonly operation: StrictTreeOperation }, StrictTreeResponse>> {
+  createRoot: { readonly request: object; readonly answer: StrictTreeResponse }
   /** Opens a session, and syncs it. */
   connect: InSession<AtServer>
-  close: InSession<object, Said>
+  close: InSession<object, StrictTreeResponse>
   /** Closes the connection, and leaves the session open. */
   cut: InSession
   resume: InSession<AtServer, Resumed>
   /** Tries to resume a session that the server must not hand out. */
   resumeInVain: InSession<AtServer & { readonly hasPassword: boolean }, Resumed>
   /** Sets watches again, with the last zxid that the session saw before its cut. */
-  setWatches: InSession<Record<WatchKind, readonly string[]>>
+  setWatches: InSession<Record<StrictWatchKind, readonly string[]>>
   addWatch: InSession<{ readonly path: string; readonly isRecursive: boolean }>
   /** Sends a set and a get for each value, without waiting. `zxid` is that of the last set. */
   pipeline: InSession<
@@ -88,11 +89,11 @@ export interface Operations extends Record<Operation["f"], InSession<{ readonly 
   >
 }
 
-export const ask = askOf<Operations>()
+export const ask = createAsk<StrictZooKeeperOperations>()
 
 /** An operation in words: "set /a to v2 at version 0". */
-export function operationText(operation: Operation): string {
-  if (operation.f === "multi") return `multi [${operation.operations.map(operationText).join("; ")}]`
+export function describeOperation(operation: StrictTreeOperation): string {
+  if (operation.f === "multi") return `multi [${operation.operations.map(describeOperation).join("; ")}]`
   const {
     f,
     path,
@@ -101,13 +102,13 @@ export function operationText(operation: Operation): string {
     ephemeral,
     sequential,
     watch,
-  }: Omit<Part, "f"> & Partial<Omit<Read, "f">> & { f: string } = operation
+  }: Omit<StrictWritePart, "f"> & Partial<Omit<StrictTreeRead, "f">> & { f: string } = operation
   return [
     f === "children" ? "list the children of" : f,
     ephemeral && "ephemeral",
     sequential && "sequential",
     f !== "sync" && path,
-    value !== undefined && `${f === "set" ? "to" : "with"} ${dataText(value)}`,
+    value !== undefined && `${f === "set" ? "to" : "with"} ${describeData(value)}`,
     version !== undefined && `at version ${version}`,
     watch && "with a watch",
   ]
@@ -115,7 +116,7 @@ export function operationText(operation: Operation): string {
     .join(" ")
 }
 
-function dataText(value: string | null): string {
+function describeData(value: string | null): string {
   if (value === null) return "null data"
   return value.length > 20 ? `${value.length} bytes` : value || "empty data"
 }

@@ -2,42 +2,46 @@ import type { ZkError, ZkWrite } from "../../../model/zookeeper/data/operations.
 import { prepare } from "../../../model/zookeeper/data/prepare.ts"
 import { applyTxn, parentOf } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree } from "../../../model/zookeeper/state.ts"
-import type { Part } from "./operations.ts"
-import { type Change, now, type Session, type State, treeOf } from "./state.ts"
+import type { StrictWritePart } from "./operations.ts"
+import { now, type StrictNodeChange, type StrictSession, type StrictZooKeeperState, treeOf } from "./state.ts"
 
 /** A part that succeeds. `path` has the number of a sequential node. */
-export interface Done extends Part {
+export interface AppliedWritePart extends StrictWritePart {
   readonly newVersion: number | undefined
   /** Differs from that of an earlier parent with the same path. */
   readonly parent: string
 }
 
 /** What some parts do, one after another, up to the first that fails. */
-export interface Plan {
+export interface TreeWritePlan {
   readonly tree: DataTree
-  readonly changes: readonly Change[]
-  readonly done: readonly Done[]
+  readonly changes: readonly StrictNodeChange[]
+  readonly done: readonly AppliedWritePart[]
   readonly error?: ZkError
 }
 
-export function planOf(state: State, { number }: Session, parts: readonly Part[]): Plan {
+export function planWrites(
+  state: StrictZooKeeperState,
+  { number }: StrictSession,
+  parts: readonly StrictWritePart[],
+): TreeWritePlan {
   let tree: DataTree = { nodes: treeOf(state).nodes, sessions: { [number]: { client: "" } } }
-  const done: Done[] = []
+  const done: AppliedWritePart[] = []
   for (const part of parts) {
-    const { result, txn } = prepare(tree, number, writeOf(part), now(state) + 1)
+    const { result, txn } = prepare(tree, number, toModelWrite(part), now(state) + 1)
     if (!result.ok) return { tree, changes: [], done, error: result.error }
     const parent = `${parentOf(part.path)} ${tree.nodes[parentOf(part.path)]?.czxid}`
     done.push({ ...part, path: result.path ?? part.path, newVersion: result.version, parent })
     if (txn !== null) tree = applyTxn(tree, txn)
   }
-  return { tree, changes: done.flatMap(changesOf), done }
+  return { tree, changes: done.flatMap(listChanges), done }
 }
 
-function writeOf({ f, value: data, version = -1, ...rest }: Part): ZkWrite {
+function toModelWrite({ f, value: data, version = -1, ...rest }: StrictWritePart): ZkWrite {
   return { op: f === "set" ? "setData" : f, data, version, ...rest }
 }
 
-function changesOf({ f, path }: Part): readonly Change[] {
+function listChanges({ f, path }: StrictWritePart): readonly StrictNodeChange[] {
   if (f === "check") return []
   if (f === "set") return [{ type: "NodeDataChanged", path }]
   return [

@@ -1,13 +1,13 @@
 import { cversion, listChildren } from "../../../model/zookeeper/data/tree.ts"
 import type { DataTree, Znode } from "../../../model/zookeeper/state.ts"
-import { atLeast, type Matcher } from "../core/pattern.ts"
-import type { Expected, Said } from "./operations.ts"
+import { atLeast, type FieldMatcher } from "../core/pattern.ts"
+import type { StrictTreeResponse, TreeExpectation } from "./operations.ts"
 import { multiRules } from "./rules/multi.ts"
 import { ephemeralRules } from "./rules/nodes.ts"
 import { statRules } from "./rules/stat.ts"
-import { type State, treeOf } from "./state.ts"
+import { type StrictZooKeeperState, treeOf } from "./state.ts"
 
-export const bytesIn = (data: unknown): number => new TextEncoder().encode(String(data ?? "")).length
+export const countBytes = (data: unknown): number => new TextEncoder().encode(String(data ?? "")).length
 
 const zxidRules = [
   ["czxid", statRules["czxid-names-the-create"]],
@@ -16,9 +16,9 @@ const zxidRules = [
 ] as const
 
 /** The stat of a node that exists. */
-export function statExpectations(state: State, tree: DataTree, path: string): readonly Expected[] {
+export function expectStat(state: StrictZooKeeperState, tree: DataTree, path: string): readonly TreeExpectation[] {
   const node = tree.nodes[path] as Znode
-  const zxids = zxidRules.flatMap(([field, rule]): Expected[] => {
+  const zxids = zxidRules.flatMap(([field, rule]): TreeExpectation[] => {
     const { zxid, cause } = state.log[node[field]] ?? {}
     return zxid === undefined ? [] : [[cause === "multi" ? multiRules["multi-has-one-zxid"] : rule, { [field]: zxid }]]
   })
@@ -27,7 +27,7 @@ export function statExpectations(state: State, tree: DataTree, path: string): re
     [ephemeralRules["ephemerals-name-their-owner"], { ephemeralOwner: node.ephemeralOwner ?? 0 }],
     [statRules["cversion-counts-child-changes"], { cversion: cversion(tree, path) }],
     [statRules["num-children-counts-children"], { numChildren: listChildren(tree, path).length }],
-    [statRules["data-length-counts-bytes"], { dataLength: bytesIn(node.data) }],
+    [statRules["data-length-counts-bytes"], { dataLength: countBytes(node.data) }],
     ...zxids,
     [statRules["ctime-is-the-time-of-the-create"], { ctime: timeAt(state, node.czxid) }],
     [statRules["mtime-is-the-time-of-the-last-set"], { mtime: timeAt(state, node.mzxid) }],
@@ -35,13 +35,17 @@ export function statExpectations(state: State, tree: DataTree, path: string): re
 }
 
 /** The clock of the server is unknown, so times are compared only with each other. */
-function timeAt({ log }: State, moment: number): number | Matcher<number> {
+function timeAt({ log }: StrictZooKeeperState, moment: number): number | FieldMatcher<number> {
   const earlier = (): number => log.findLast(({ time }, at) => at < moment && time !== undefined)?.time ?? 1
   return log[moment]?.time ?? atLeast(earlier())
 }
 
 /** Follows a response that has the current stat of a node. */
-export function learnStat(state: State, path: string, { version, ctime, mtime }: Partial<Said>): void {
+export function learnStat(
+  state: StrictZooKeeperState,
+  path: string,
+  { version, ctime, mtime }: Partial<StrictTreeResponse>,
+): void {
   const node = treeOf(state).nodes[path]
   if (node === undefined || version === undefined) return
   state.isLost ||= version !== node.version

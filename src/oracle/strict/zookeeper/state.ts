@@ -1,9 +1,9 @@
 import type { DataTree } from "../../../model/zookeeper/state.ts"
-import type { Rule } from "../core/rule.ts"
-import type { WatchKind } from "./operations.ts"
+import type { StrictRule } from "../core/rule.ts"
+import type { StrictWatchKind } from "./operations.ts"
 
 /** How many addresses the URL has, and the newer requests that the server supports. */
-export interface Offer {
+export interface ZooKeeperCapabilities {
   readonly servers: number
   readonly create2: boolean
   readonly getChildren2: boolean
@@ -11,53 +11,53 @@ export interface Offer {
   readonly addWatch: boolean
 }
 
-export interface Change {
+export interface StrictNodeChange {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged"
   readonly path: string
 }
 
 /** The tree after a write. In place of zxids, its nodes have indexes of moments, because the server chooses the zxids. */
-export interface Moment {
+export interface TreeRevision {
   readonly tree: DataTree
-  readonly changes: readonly Change[]
+  readonly changes: readonly StrictNodeChange[]
   readonly cause?: "multi" | "close"
   /** Both are unknown until a response shows them. */
   readonly zxid?: number | undefined
   time?: number | undefined
 }
 
-export interface Watch {
-  readonly kind: WatchKind | "persistent" | "recursive"
+export interface StrictWatch {
+  readonly kind: StrictWatchKind | "persistent" | "recursive"
   readonly path: string
   /** It was set again on a new connection. */
   readonly hasMoved?: boolean
 }
 
 /** An event that a session must get. Without a rule it repeats an event of the same moment, and may be left out. */
-export interface Due {
+export interface PendingWatchEvent {
   readonly event: string
   readonly moment: number
-  readonly rule: Rule | undefined
+  readonly rule: StrictRule | undefined
 }
 
-export interface Session {
+export interface StrictSession {
   readonly number: number
   server: number
   /** The oldest moment that a read may show. */
   seen: number
   /** The moment at which it lost its connection, until it resumes. */
   cutAt: number | undefined
-  watches: readonly Watch[]
-  due: Due[]
+  watches: readonly StrictWatch[]
+  due: PendingWatchEvent[]
   /** The moment up to which its events were checked. Undefined until its first watch. */
   checked: number | undefined
 }
 
-export interface State {
-  readonly offer: Offer
-  readonly log: Moment[]
+export interface StrictZooKeeperState {
+  readonly offer: ZooKeeperCapabilities
+  readonly log: TreeRevision[]
   /** The open session of each client. */
-  readonly sessions: Map<number, Session>
+  readonly sessions: Map<number, StrictSession>
   /** The last sequence number of each parent. */
   readonly numbers: Map<string, number>
   sessionCount: number
@@ -67,13 +67,14 @@ export interface State {
 }
 
 /** The index of the newest moment. */
-export const now = ({ log }: State): number => log.length - 1
+export const now = ({ log }: StrictZooKeeperState): number => log.length - 1
 
-export const treeOf = ({ log }: State): DataTree => (log.at(-1) as Moment).tree
+export const treeOf = ({ log }: StrictZooKeeperState): DataTree => (log.at(-1) as TreeRevision).tree
 
-export const lastZxid = ({ log }: State): number => log.findLast(({ zxid }) => zxid !== undefined)?.zxid ?? 0
+export const lastZxid = ({ log }: StrictZooKeeperState): number =>
+  log.findLast(({ zxid }) => zxid !== undefined)?.zxid ?? 0
 
 /** No two writes of a run have the same value. */
-export const newValue = (state: State): string => `v${++state.valueCount}`
+export const newValue = (state: StrictZooKeeperState): string => `v${++state.valueCount}`
 
-export const by = ({ number }: Session, text: string): string => `session ${number}: ${text}`
+export const describeInSession = ({ number }: StrictSession, text: string): string => `session ${number}: ${text}`

@@ -1,63 +1,85 @@
 import type { ZkError } from "../../../model/zookeeper/data/operations.ts"
-import type { Steps } from "../core/exchange.ts"
+import type { ExchangeSteps } from "../core/exchange.ts"
 import { anyError, atLeast } from "../core/pattern.ts"
-import type { Rule } from "../core/rule.ts"
+import type { StrictRule } from "../core/rule.ts"
 import { checkEvents } from "./events.ts"
-import { namedAs, nameExpectations } from "./names.ts"
-import { ask, type Expected, operationText, type Part, type Said, type Write } from "./operations.ts"
-import { type Plan, planOf } from "./plan.ts"
+import { applyNames, expectNames } from "./names.ts"
+import {
+  ask,
+  describeOperation,
+  type StrictTreeResponse,
+  type StrictTreeWrite,
+  type StrictWritePart,
+  type TreeExpectation,
+} from "./operations.ts"
+import { planWrites, type TreeWritePlan } from "./plan.ts"
 import { multiRules } from "./rules/multi.ts"
 import { ephemeralRules, nodeRules } from "./rules/nodes.ts"
 import { create2Rules, statRules } from "./rules/stat.ts"
-import { bytesIn, learnStat, statExpectations } from "./stat.ts"
-import { by, lastZxid, now, type Session, type State } from "./state.ts"
+import { countBytes, expectStat, learnStat } from "./stat.ts"
+import { describeInSession, lastZxid, now, type StrictSession, type StrictZooKeeperState } from "./state.ts"
 import { commit } from "./watches.ts"
 
 /** Sends a write, and follows its response. Also after a rejection, the session has seen all earlier writes. */
-export function* write(state: State, session: Session, operation: Write): Steps<Plan> {
+export function* write(
+  state: StrictZooKeeperState,
+  session: StrictSession,
+  operation: StrictTreeWrite,
+): ExchangeSteps<TreeWritePlan> {
   const parts = operation.f === "multi" ? operation.operations : [operation]
-  const plan = planOf(state, session, parts)
+  const plan = planWrites(state, session, parts)
   if (state.isLost) return plan
   const expect =
-    operation.f === "multi"
-      ? multiExpectations(state, session, parts, plan)
-      : singleExpectations(state, operation, plan)
-  if (plan.changes.length > 0) expect.push(...nameExpectations(state, plan.done), risingZxid(state))
-  const says = by(session, operationText(operation))
-  const answer = yield* ask(operation.f, { session: session.number, operation }, { says, expect, writes: true })
-  const followed = plan.changes.length > 0 ? follow(state, session, operation, plan, answer) : plan
+    operation.f === "multi" ? expectMulti(state, session, parts, plan) : expectSingleWrite(state, operation, plan)
+  if (plan.changes.length > 0) expect.push(...expectNames(state, plan.done), expectRisingZxid(state))
+  const says = describeInSession(session, describeOperation(operation))
+  const response = yield* ask(operation.f, { session: session.number, operation }, { says, expect, writes: true })
+  const followed = plan.changes.length > 0 ? follow(state, session, operation, plan, response) : plan
   session.seen = now(state)
   yield* checkEvents(state, session)
   return followed
 }
 
-export const risingZxid = (state: State, writes = 1): readonly [Rule, Pick<Expected[1], "zxid">] => [
+export const expectRisingZxid = (
+  state: StrictZooKeeperState,
+  writes = 1,
+): readonly [StrictRule, Pick<TreeExpectation[1], "zxid">] => [
   statRules["zxids-rise"],
   { zxid: atLeast(lastZxid(state) + writes) },
 ]
 
 /** The zxid of a write, unless it is too low to be one. */
-export const zxidIn = (state: State, { zxid = 0 }: Partial<Said>): number | undefined =>
+export const zxidIn = (state: StrictZooKeeperState, { zxid = 0 }: Partial<StrictTreeResponse>): number | undefined =>
   zxid > lastZxid(state) ? zxid : undefined
 
-function follow(state: State, session: Session, operation: Write, plan: Plan, answer: Partial<Said>): Plan {
-  const parts = namedAs(state.numbers, plan.done, answer.created ?? [])
+function follow(
+  state: StrictZooKeeperState,
+  session: StrictSession,
+  operation: StrictTreeWrite,
+  plan: TreeWritePlan,
+  response: Partial<StrictTreeResponse>,
+): TreeWritePlan {
+  const parts = applyNames(state.numbers, plan.done, response.created ?? [])
   state.isLost ||= parts === undefined
-  const followed = parts === undefined ? plan : planOf(state, session, parts)
+  const followed = parts === undefined ? plan : planWrites(state, session, parts)
   const { tree, changes } = followed
-  commit(state, { tree, changes, zxid: zxidIn(state, answer), ...(operation.f === "multi" && { cause: "multi" }) })
-  if (operation.f === "set") learnStat(state, operation.path, answer)
+  commit(state, { tree, changes, zxid: zxidIn(state, response), ...(operation.f === "multi" && { cause: "multi" }) })
+  if (operation.f === "set") learnStat(state, operation.path, response)
   return followed
 }
 
-const refusals: Partial<Record<ZkError, Rule>> = {
+const refusals: Partial<Record<ZkError, StrictRule>> = {
   NodeExists: nodeRules["create-never-overwrites"],
   NotEmpty: nodeRules["parents-cannot-be-deleted"],
   BadVersion: statRules["wrong-versions-are-refused"],
   NoChildrenForEphemerals: ephemeralRules["ephemerals-have-no-children"],
 }
 
-function singleExpectations(state: State, { f, path, value }: Part, { tree, error }: Plan): Expected[] {
+function expectSingleWrite(
+  state: StrictZooKeeperState,
+  { f, path, value }: StrictWritePart,
+  { tree, error }: TreeWritePlan,
+): TreeExpectation[] {
   if (error !== undefined)
     return [
       [
@@ -66,15 +88,23 @@ function singleExpectations(state: State, { f, path, value }: Part, { tree, erro
       ],
       [nodeRules["errors-name-their-cause"], { error }],
     ]
-  const expect: Expected[] = [[nodeRules["valid-writes-succeed"], {}]]
-  if (f === "set") expect.push(...statExpectations(state, tree, path))
+  const expect: TreeExpectation[] = [[nodeRules["valid-writes-succeed"], {}]]
+  if (f === "set") expect.push(...expectStat(state, tree, path))
   if (f === "create")
-    expect.push([create2Rules["create2-returns-the-stat"], { version: 0, numChildren: 0, dataLength: bytesIn(value) }])
+    expect.push([
+      create2Rules["create2-returns-the-stat"],
+      { version: 0, numChildren: 0, dataLength: countBytes(value) },
+    ])
   return expect
 }
 
-function multiExpectations(state: State, session: Session, parts: readonly Part[], { done, error }: Plan): Expected[] {
-  const failsAlone = (part: Part): boolean => planOf(state, session, [part]).error !== undefined
+function expectMulti(
+  state: StrictZooKeeperState,
+  session: StrictSession,
+  parts: readonly StrictWritePart[],
+  { done, error }: TreeWritePlan,
+): TreeExpectation[] {
+  const failsAlone = (part: StrictWritePart): boolean => planWrites(state, session, [part]).error !== undefined
   const depends = multiRules["later-parts-see-earlier-ones"]
   const failed = parts[done.length]
   if (failed === undefined || error === undefined) {

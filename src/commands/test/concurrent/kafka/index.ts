@@ -3,13 +3,13 @@ import { split } from "../../../../wire/recorder/kafka/calls/call.ts"
 import { metadata } from "../../../../wire/recorder/kafka/calls/topics.ts"
 import { KafkaClient } from "../../../../wire/recorder/kafka/client.ts"
 import { Router } from "../../../../wire/recorder/kafka/router.ts"
-import type { Brokers } from "../../kafka/brokers.ts"
-import type { Leader } from "../../options.ts"
-import { Hindered, NoAnswer } from "../../server.ts"
-import type { Deadline } from "../deadline.ts"
-import type { Assignment, Workload } from "../workload.ts"
-import { createTopics, isWholeAt, type Topics } from "./topics.ts"
-import { type Clients, startClients } from "./workload/clients.ts"
+import type { TestedBrokers } from "../../kafka/brokers.ts"
+import type { LeaderAddress } from "../../options.ts"
+import { BlockedError, MissingResponseError } from "../../server.ts"
+import type { PhaseDeadline } from "../deadline.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "../workload.ts"
+import { checkRecovered, createTopics, type WorkloadTopics } from "./topics.ts"
+import { startClients, type WorkloadClients } from "./workload/clients.ts"
 import { readOffsets, readPartition, writeOne } from "./workload/final-reads.ts"
 
 /** How long a final read may lag, as a divisor of the request timeout. Several reads must fit into the phase. */
@@ -20,25 +20,25 @@ const oneReplica =
   "its process is killed, but may lose the last ones when its machine loses power. After such a fault, Kafka fails this test too."
 
 /** Producers, consumers and transactions on four new partitions. */
-export class KafkaWorkload implements Workload {
-  readonly #brokers: Brokers
-  readonly #assignment: Assignment
+export class KafkaWorkload implements ConcurrentWorkload {
+  readonly #brokers: TestedBrokers
+  readonly #assignment: WorkloadContext
   readonly #routers: Router[] = []
   readonly #admin: Router
-  #created: Topics | undefined
-  #clients: Clients | undefined
+  #created: WorkloadTopics | undefined
+  #clients: WorkloadClients | undefined
 
-  constructor(brokers: Brokers, assignment: Assignment) {
+  constructor(brokers: TestedBrokers, assignment: WorkloadContext) {
     this.#brokers = brokers
     this.#assignment = assignment
     this.#admin = this.#connect("admin")
   }
 
-  async prepare(deadline: Deadline): Promise<void> {
-    const { history, hasFaults, hasBroken, note } = this.#assignment
+  async prepare(deadline: PhaseDeadline): Promise<void> {
+    const { history, hasFaults, isViolated, note } = this.#assignment
     this.#created = await createTopics(this.#brokers, this.#admin, deadline)
     const { config } = this.#created
-    const gaps = hasBroken("offsets-have-no-gaps") && { gaps: true, compaction: false }
+    const gaps = isViolated("offsets-have-no-gaps") && { gaps: true, compaction: false }
     history.describe({ config: { ...config, ...gaps, reset: "earliest" } })
     if (hasFaults && config.replicationFactor === 1) note(oneReplica)
     if (config.uncleanElection === true)
@@ -46,14 +46,14 @@ export class KafkaWorkload implements Workload {
   }
 
   async work(isOver: () => boolean): Promise<void> {
-    const { seed, mayUse, hasBroken } = this.#assignment
+    const { seed, mayUse, isViolated } = this.#assignment
     const transactions = mayUse("transactions")
     const level = this.#brokers.offer.levels["transaction.version"] ?? 0
     const link = this.#brokers.newLink()
-    const stage = {
+    const context = {
       partitions: this.#topics.partitions,
       uses: {
-        offsets: mayUse("offsets") && !hasBroken("latest-offset-is-the-next-offset"),
+        offsets: mayUse("offsets") && !isViolated("latest-offset-is-the-next-offset"),
         metadata: mayUse("metadata"),
         idempotence: mayUse("idempotence"),
         transactions,
@@ -61,18 +61,18 @@ export class KafkaWorkload implements Workload {
       },
       // All producers must agree on the protocol, or fencing can fail.
       hasKip890: transactions && level >= 2 && mayUse("transactions-kip-890"),
-      transactionTimeout: this.#brokers.terms.transactionTimeout,
+      transactionTimeout: this.#brokers.constraints.transactionTimeout,
       connect: (process: string) => this.#connect(process),
       group: (name: string) => link.group(name),
       transactionalId: (name: string) => link.named(name),
     }
-    this.#assignment.history.describe({ hasKip890: stage.hasKip890 })
-    this.#clients = startClients(stage, seed, isOver)
+    this.#assignment.history.describe({ hasKip890: context.hasKip890 })
+    this.#clients = startClients(context, seed, isOver)
     await this.#clients.done
   }
 
   /** The leader of the first partition. */
-  async leader(): Promise<Leader | undefined> {
+  async leader(): Promise<LeaderAddress | undefined> {
     const [partition] = this.#topics.partitions
     const admin = this.#admin
     admin.learn(await admin.client.send(admin.anyBroker(), metadata([split(partition)[0]])))
@@ -81,18 +81,18 @@ export class KafkaWorkload implements Workload {
     return address && { id, host: address.host, port: address.port }
   }
 
-  async recover(deadline: Deadline): Promise<void> {
+  async recover(deadline: PhaseDeadline): Promise<void> {
     for (const broker of this.#brokers.ids)
-      await deadline.insist(`broker ${broker}`, () => isWholeAt(broker, this.#admin, this.#topics))
+      await deadline.retry(`broker ${broker}`, () => checkRecovered(broker, this.#admin, this.#topics))
     for (const partition of this.#topics.partitions) await writeOne(this.#admin, partition, deadline)
   }
 
-  async settle(deadline: Deadline): Promise<void> {
+  async settle(deadline: PhaseDeadline): Promise<void> {
     const producers = this.#clients?.producers ?? []
-    await Promise.all(producers.map((one) => deadline.insist("the end of a transaction", () => one.settle())))
+    await Promise.all(producers.map((one) => deadline.retry("the end of a transaction", () => one.settle())))
   }
 
-  async readToEnd(deadline: Deadline): Promise<void> {
+  async readToEnd(deadline: PhaseDeadline): Promise<void> {
     const lag = this.#assignment.timeout / lagDivisor
     let count = 0
     const reader = (): Router => this.#connect(`final${++count}`)
@@ -108,7 +108,7 @@ export class KafkaWorkload implements Workload {
     for (const { client } of this.#routers) client.close()
   }
 
-  get #topics(): Topics {
+  get #topics(): WorkloadTopics {
     invariant(this.#created !== undefined, "clients work only on topics that exist")
     return this.#created
   }
@@ -116,7 +116,7 @@ export class KafkaWorkload implements Workload {
   #connect(process: string): Router {
     const connect = (broker: number) =>
       this.#brokers.connect(broker).catch((error: unknown) => {
-        if (error instanceof NoAnswer || error instanceof Hindered) return undefined
+        if (error instanceof MissingResponseError || error instanceof BlockedError) return undefined
         throw error
       })
     const onThrottled = this.#brokers.noteThrottling.bind(this.#brokers)

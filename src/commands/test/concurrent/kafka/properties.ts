@@ -1,14 +1,14 @@
 import { properties } from "../../../../oracle/history/kafka/properties.ts"
-import type { Rule } from "../../../../oracle/strict/core/rule.ts"
+import type { StrictRule } from "../../../../oracle/strict/core/rule.ts"
 import { firstSentence, type LiveProperties } from "../properties.ts"
-import { countsOf, type Judged, type KafkaLine, progressOf } from "./counts.ts"
+import { type CheckedProperty, countChecks, countProgress, type KafkaLine } from "./counts.ts"
 
 const delivery = "Kafka's design, Message Delivery Semantics"
 const replication = "Kafka's design, Replication"
 const transactional = "KafkaConsumer, Reading Transactional Messages"
 const position = "KafkaConsumer, Offsets and Consumer Position"
 
-const sources: Readonly<Record<Judged, string>> = {
+const sources: Readonly<Record<CheckedProperty, string>> = {
   "acknowledged-records-survive": replication,
   "consumers-read-what-stays": replication,
   "consumers-read-what-was-sent": delivery,
@@ -29,16 +29,16 @@ const sources: Readonly<Record<Judged, string>> = {
 }
 
 /** Applications work without these. */
-const conventions: readonly string[] = ["logs-have-no-gaps", "one-leader-per-epoch"] satisfies Judged[]
+const conventions: readonly string[] = ["logs-have-no-gaps", "one-leader-per-epoch"] satisfies CheckedProperty[]
 
-const rules = Object.entries(sources).map(([name, source]): [string, Rule] => {
+const rules = Object.entries(sources).map(([name, source]): [string, StrictRule] => {
   const kind = conventions.includes(name) ? "convention" : "guarantee"
-  return [name, { name, kind, says: firstSentence(properties[name as Judged]), source }]
+  return [name, { name, kind, says: firstSentence(properties[name as CheckedProperty]), source }]
 })
 
 export const kafkaLiveProperties: LiveProperties<KafkaLine> = {
   rules: Object.fromEntries(rules),
   judgesAll: true,
-  progress: progressOf,
-  counts: countsOf,
+  progress: countProgress,
+  counts: countChecks,
 }

@@ -5,14 +5,14 @@ import { type Habits, ZooKeeperClient, type ZooKeeperServer } from "../../../../
 import { addressText } from "../../../../wire/url.ts"
 import { modeAt } from "../../../../wire/zookeeper/mode.ts"
 import type { Forms } from "../../../../wire/zookeeper/operations.ts"
-import type { Leader } from "../../options.ts"
-import type { Deadline } from "../deadline.ts"
+import type { LeaderAddress } from "../../options.ts"
+import type { PhaseDeadline } from "../deadline.ts"
 import { pick } from "../random.ts"
-import type { Assignment, Workload } from "../workload.ts"
+import type { ConcurrentWorkload, WorkloadContext } from "../workload.ts"
 import { work } from "./work.ts"
 
 /** Where the clients may work. */
-export interface Place {
+export interface ZooKeeperWorkloadTarget {
   readonly addresses: readonly Address[]
   readonly tls?: Tls | undefined
   readonly forms: Forms
@@ -35,33 +35,36 @@ const rulesAbout = {
 }
 
 /** Four sessions that work on the same few nodes. */
-export class ZooKeeperWorkload implements Workload {
+export class ZooKeeperWorkload implements ConcurrentWorkload {
   readonly #servers: readonly ZooKeeperServer[]
   readonly #root: string
-  readonly #assignment: Assignment
-  readonly #habits: Habits
+  readonly #assignment: WorkloadContext
+  readonly #clientOptions: Habits
   readonly #clients: ZooKeeperClient[] = []
 
-  constructor({ addresses, tls, forms, root }: Place, assignment: Assignment) {
+  constructor({ addresses, tls, forms, root }: ZooKeeperWorkloadTarget, assignment: WorkloadContext) {
     this.#servers = addresses.map((address) => ({ address, tls }))
     this.#root = root
     this.#assignment = assignment
     const hidden = Object.entries(rulesAbout).flatMap(([field, rules]) =>
-      rules.some(assignment.hasBroken) ? field : [],
+      rules.some(assignment.isViolated) ? field : [],
     )
-    this.#habits = { forms: { ...forms, create2: forms.create2 === true && assignment.mayUse("create2") }, hidden }
+    this.#clientOptions = {
+      forms: { ...forms, create2: forms.create2 === true && assignment.mayUse("create2") },
+      hidden,
+    }
     if (hidden.length > 0)
       assignment.note(
         `The history of the concurrent clients has no ${formatList(hidden, "or")}, because of the divergences above.`,
       )
   }
 
-  async prepare(deadline: Deadline): Promise<void> {
+  async prepare(deadline: PhaseDeadline): Promise<void> {
     const { hasFaults, note } = this.#assignment
     if (hasFaults && this.#servers.length === 1) note(oneServer)
     await this.#visit(pick(this.#servers, 0), deadline, async (client) => {
-      const answer = await client.run({ f: "create", path: this.#root, value: "root" })
-      return answer.error === "NodeExists" ? { type: "ok" } : answer
+      const response = await client.run({ f: "create", path: this.#root, value: "root" })
+      return response.error === "NodeExists" ? { type: "ok" } : response
     })
   }
 
@@ -82,12 +85,12 @@ export class ZooKeeperWorkload implements Workload {
     )
   }
 
-  async leader(): Promise<Leader | undefined> {
+  async leader(): Promise<LeaderAddress | undefined> {
     const modes = await Promise.all(this.#servers.map(({ address, tls }) => modeAt(address, { timeout: 2000, tls })))
     return this.#servers.find((_, index) => modes[index] === "leader" || modes[index] === "standalone")?.address
   }
 
-  async recover(deadline: Deadline): Promise<void> {
+  async recover(deadline: PhaseDeadline): Promise<void> {
     for (const server of this.#servers)
       await this.#visit(server, deadline, (client) => client.run({ f: "sync", path: this.#root }))
   }
@@ -102,7 +105,7 @@ export class ZooKeeperWorkload implements Workload {
     )
   }
 
-  async readToEnd(deadline: Deadline): Promise<void> {
+  async readToEnd(deadline: PhaseDeadline): Promise<void> {
     const read = async (client: ZooKeeperClient): Promise<Outcome<unknown>> => {
       const synced = await client.run({ f: "sync", path: this.#root })
       return synced.type === "ok" ? readTree(client, this.#root) : synced
@@ -116,7 +119,7 @@ export class ZooKeeperWorkload implements Workload {
   }
 
   #client(process: string | number): ZooKeeperClient {
-    const client = new ZooKeeperClient(this.#assignment.history, process, this.#habits)
+    const client = new ZooKeeperClient(this.#assignment.history, process, this.#clientOptions)
     this.#clients.push(client)
     return client
   }
@@ -124,11 +127,11 @@ export class ZooKeeperWorkload implements Workload {
   /** Does something in a new session at one server, until it succeeds. */
   async #visit(
     server: ZooKeeperServer,
-    deadline: Deadline,
+    deadline: PhaseDeadline,
     act: (client: ZooKeeperClient) => Promise<Outcome<unknown>>,
   ): Promise<void> {
     const client = this.#client(`visitor${this.#clients.length}`)
-    await deadline.insist(addressText(server.address), async (): Promise<Outcome<unknown>> => {
+    await deadline.retry(addressText(server.address), async (): Promise<Outcome<unknown>> => {
       await client.connect(server)
       const outcome = client.isConnected ? await act(client) : ({ type: "fail", error: "no session" } as const)
       await client.close()

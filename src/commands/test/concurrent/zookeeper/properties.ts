@@ -1,17 +1,17 @@
 import { propertiesInOrder } from "../../../../oracle/history/zookeeper/proof/properties.ts"
-import type { Rule } from "../../../../oracle/strict/core/rule.ts"
-import { type Line, type Operation, succeeded } from "../operations.ts"
+import type { StrictRule } from "../../../../oracle/strict/core/rule.ts"
+import { type RecordedLine, type RecordedOperation, succeeded } from "../operations.ts"
 import { firstSentence, type LiveProperties } from "../properties.ts"
 
 /** The fields of a recorded line that are read back. */
-interface ZooKeeperLine extends Line {
+interface ZooKeeperLine extends RecordedLine {
   readonly sequential?: boolean
   readonly operations?: readonly ZooKeeperLine[]
   readonly zxid?: string
   readonly stat?: { readonly ephemeralOwner: string; readonly cversion?: number; readonly numChildren?: number }
 }
 
-type Answered = Operation<ZooKeeperLine>
+type Answered = RecordedOperation<ZooKeeperLine>
 
 const isWrite = (one: Answered): boolean => succeeded(one, "create", "set", "delete", "multi")
 const isRead = (one: Answered): boolean => succeeded(one, "get", "exists", "children")
@@ -54,7 +54,7 @@ const about: Readonly<Record<string, readonly [source: string, isJudged: (one: A
   "writes-have-one-order": [`${guide}, Consistency Guarantees`, (one) => isRead(one) || isWrite(one)],
 }
 
-const rules = propertiesInOrder.map(({ name, says }): [string, Rule] => [
+const rules = propertiesInOrder.map(({ name, says }): [string, StrictRule] => [
   name,
   { name, kind: "guarantee", says: firstSentence(says), source: about[name]?.[0] ?? guide },
 ])

@@ -3,7 +3,7 @@ import type { Operation, WriteOperation } from "../../../../wire/zookeeper/opera
 import { weighted } from "../random.ts"
 
 /** What a client does next. */
-export interface Step {
+export interface ZooKeeperClientStep {
   readonly f:
     | "create"
     | "set"
@@ -35,7 +35,7 @@ export interface Step {
 
 const path = weighted([5, "/a"], [3, "/b"], [2, "/a/x"])
 
-export const steps: fc.Arbitrary<Step> = fc.record({
+export const steps: fc.Arbitrary<ZooKeeperClientStep> = fc.record({
   f: weighted(
     [20, "create"],
     [20, "set"],
@@ -62,8 +62,8 @@ export const steps: fc.Arbitrary<Step> = fc.record({
   pause: fc.integer({ min: 5, max: 60 }),
 })
 
-export function operationOf(
-  { f, path, other, version, ephemeral, sequential, watch, own }: Step,
+export function createOperation(
+  { f, path, other, version, ephemeral, sequential, watch, own }: ZooKeeperClientStep,
   root: string,
   value: string,
 ): Operation {
@@ -86,7 +86,7 @@ export function operationOf(
     case "multi": {
       const first = version === undefined ? create : { f: "check" as const, ...at, version }
       const second = { f: "set" as const, path: `${root}${other}`, value }
-      return { f, operations: own === undefined ? [first, second] : onOneNode(own, create, watch) }
+      return { f, operations: own === undefined ? [first, second] : createSameNodeWrites(own, create, watch) }
     }
     case "get":
     case "exists":
@@ -98,8 +98,8 @@ export function operationOf(
 }
 
 /** The parts of a multi of which the later ones see what the earlier ones have done. */
-function onOneNode(
-  own: NonNullable<Step["own"]>,
+function createSameNodeWrites(
+  own: NonNullable<ZooKeeperClientStep["own"]>,
   create: WriteOperation & { f: "create" },
   isNew: boolean,
 ): readonly WriteOperation[] {
@@ -114,7 +114,7 @@ function onOneNode(
 }
 
 /** The features of the first phase that clients use beside plain nodes. */
-export interface Uses {
+export interface ZooKeeperFeatureFlags {
   readonly multi: boolean
   readonly watches: boolean
   readonly ephemeral: boolean
@@ -123,15 +123,16 @@ export interface Uses {
 }
 
 /** A step that keeps to some features. Without sessions, a client never leaves its connection. */
-export function within(uses: Uses, drawn: Step): Step {
-  const isLeftOut = drawn.f === "multi" ? !uses.multi : !uses.sessions && (drawn.f === "move" || drawn.f === "expire")
+export function restrictToFeatures(uses: ZooKeeperFeatureFlags, generated: ZooKeeperClientStep): ZooKeeperClientStep {
+  const isLeftOut =
+    generated.f === "multi" ? !uses.multi : !uses.sessions && (generated.f === "move" || generated.f === "expire")
   return {
-    ...drawn,
-    f: isLeftOut ? "set" : drawn.f,
-    ephemeral: drawn.ephemeral && uses.ephemeral,
-    sequential: drawn.sequential && uses.sequential,
-    watch: drawn.watch && uses.watches,
+    ...generated,
+    f: isLeftOut ? "set" : generated.f,
+    ephemeral: generated.ephemeral && uses.ephemeral,
+    sequential: generated.sequential && uses.sequential,
+    watch: generated.watch && uses.watches,
     // A multi or a sequential node without a response leaves the checker too many orders to try.
-    isCut: drawn.isCut && uses.sessions && drawn.f !== "multi" && !drawn.sequential,
+    isCut: generated.isCut && uses.sessions && generated.f !== "multi" && !generated.sequential,
   }
 }

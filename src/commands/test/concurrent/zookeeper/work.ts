@@ -1,18 +1,24 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { sessionTimeout, type ZooKeeperClient, type ZooKeeperServer } from "../../../../wire/recorder/zookeeper.ts"
-import { after } from "../deadline.ts"
-import { endless, pick } from "../random.ts"
-import { operationOf, type Step, steps, type Uses, within } from "./steps.ts"
+import { startTimer } from "../deadline.ts"
+import { generateForever, pick } from "../random.ts"
+import {
+  createOperation,
+  restrictToFeatures,
+  steps,
+  type ZooKeeperClientStep,
+  type ZooKeeperFeatureFlags,
+} from "./steps.ts"
 
 /** How many session timeouts a client stays away. A server expires a session only at its next tick, so one is too few. */
 const timeoutsToExpire = 1.5
 
-export interface Work {
+export interface ZooKeeperClientWork {
   readonly seed: number
   readonly name: string
   readonly servers: readonly ZooKeeperServer[]
   readonly root: string
-  readonly uses: Uses
+  readonly uses: ZooKeeperFeatureFlags
   /** Whether the client stays away until its session expires. That takes seconds, so others must go on. */
   readonly mayExpire: boolean
   /** The work ends soon after this says so. */
@@ -22,13 +28,13 @@ export interface Work {
 /** One client at work. If it loses its server, it tries one after the other. */
 export async function work(
   client: ZooKeeperClient,
-  { seed, name, servers, root, uses, mayExpire, isOver }: Work,
+  { seed, name, servers, root, uses, mayExpire, isOver }: ZooKeeperClientWork,
 ): Promise<void> {
   let written = 0
-  let unanswered: Step | undefined
+  let unanswered: ZooKeeperClientStep | undefined
   const open: Promise<unknown>[] = []
-  for (const drawn of endless(steps, seed)) {
-    const next: Step = unanswered ?? within(uses, drawn)
+  for (const generated of generateForever(steps, seed)) {
+    const next: ZooKeeperClientStep = unanswered ?? restrictToFeatures(uses, generated)
     const isRequest = next.f !== "move" && next.f !== "close" && next.f !== "expire"
     if (open.length === 0) await sleep(next.pause)
     if (!isRequest || next.isCut || !client.isConnected || isOver()) await Promise.all(open.splice(0))
@@ -40,11 +46,11 @@ export async function work(
     if (next.f === "close") await client.close()
     else if (!isRequest) {
       client.drop()
-      const isExpired = after(next.f === "expire" && mayExpire ? timeoutsToExpire * sessionTimeout : 0)
+      const isExpired = startTimer(next.f === "expire" && mayExpire ? timeoutsToExpire * sessionTimeout : 0)
       while (!isExpired() && !isOver()) await sleep(20)
     } else if (next.f !== "sync" || (await client.canSync())) {
       written += 1
-      open.push(client.run(operationOf(next, root, `${name}.${written}`)))
+      open.push(client.run(createOperation(next, root, `${name}.${written}`)))
       unanswered = next.isCut ? { ...next, isCut: false } : undefined
       if (next.isCut) client.drop()
       if (!next.isPipelined) await Promise.all(open.splice(0))

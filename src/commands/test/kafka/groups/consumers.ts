@@ -1,12 +1,12 @@
 import { randomBytes } from "node:crypto"
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
-import type { Consumer, ConsumerOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
+import type { ConsumerAssignment, ConsumerOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
-import type { Calls } from "../calls.ts"
-import type { Link } from "../link.ts"
-import { refusal } from "../refusal.ts"
+import type { KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { toRejection } from "../refusal.ts"
 import { usualTimeout } from "../terms/terms.ts"
-import type { Group, Roster } from "./group.ts"
+import type { GroupRegistry, TestedGroup } from "./group.ts"
 
 interface Assignment {
   readonly topicPartitions: readonly { readonly topicId: string; readonly partitions: readonly number[] }[]
@@ -16,7 +16,11 @@ interface Assignment {
 const partitionsOf = ({ topicPartitions }: Assignment): readonly number[] =>
   topicPartitions.flatMap(({ partitions }) => partitions).sort((a, b) => a - b)
 
-async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<Answer<Consumer>> {
+async function heartbeat(
+  link: KafkaRunLink,
+  group: TestedGroup,
+  consumer: ConsumerAssignment,
+): Promise<StrictResponse<ConsumerAssignment>> {
   const { name, epoch, partitions } = consumer
   const isNew = epoch === 0
   link.relyOn("group.consumer.session.timeout.ms")
@@ -42,23 +46,23 @@ async function heartbeat(link: Link, group: Group, consumer: Consumer): Promise<
     if (epoch < 0) group.exits.delete(name)
     // A response has an assignment only if that has changed.
     if (assignment !== null) group.assigned.set(name, partitionsOf(assignment))
-    return refusal(errorCode) ?? { name, epoch: memberEpoch, partitions: group.assigned.get(name) ?? [] }
+    return toRejection(errorCode) ?? { name, epoch: memberEpoch, partitions: group.assigned.get(name) ?? [] }
   })
 }
 
-export function consumerCalls(link: Link, roster: Roster): Calls<keyof ConsumerOperations> {
+export function createConsumerCalls(link: KafkaRunLink, registry: GroupRegistry): KafkaCalls<keyof ConsumerOperations> {
   return {
     async consumerHeartbeats({ group, consumers: senders }) {
-      const consumers: Consumer[] = []
+      const consumers: ConsumerAssignment[] = []
       for (const sender of senders) {
-        const answer = await heartbeat(link, roster.get(group), sender)
-        if (answer.error !== undefined) return { error: answer.error }
-        consumers.push(answer)
+        const response = await heartbeat(link, registry.get(group), sender)
+        if (response.error !== undefined) return { error: response.error }
+        consumers.push(response)
       }
       return { consumers }
     },
     describeConsumers({ group: name }) {
-      const group = roster.get(name)
+      const group = registry.get(name)
       return group.ask(link, async (broker) => {
         const { groups } = await link.call(broker, "ConsumerGroupDescribe", { groupIds: [group.id] })
         const { errorCode, members } = only(groups)
@@ -67,7 +71,7 @@ export function consumerCalls(link: Link, roster: Roster): Calls<keyof ConsumerO
           epoch: memberEpoch,
           partitions: partitionsOf(assignment),
         }))
-        return refusal(errorCode) ?? { consumers: consumers.sort((a, b) => a.name.localeCompare(b.name, "en")) }
+        return toRejection(errorCode) ?? { consumers: consumers.sort((a, b) => a.name.localeCompare(b.name, "en")) }
       })
     },
   }

@@ -1,9 +1,9 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
-import type { Sender } from "../../../../oracle/strict/kafka/operations/offsets.ts"
-import type { Link } from "../link.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
+import type { RequestingMember } from "../../../../oracle/strict/kafka/operations/offsets.ts"
+import type { KafkaRunLink } from "../link.ts"
 
 /** A group, and the ids of the members that the model calls m1, m2 and so on. */
-export class Group {
+export class TestedGroup {
   readonly id: string
   readonly memberIds = new Map<string, string>()
   /** Its members use JoinGroup, and not the heartbeats of KIP-848. */
@@ -11,7 +11,7 @@ export class Group {
   /** The last assignment of each member of KIP-848. */
   readonly assigned = new Map<string, readonly number[]>()
   /** The members that have joined and not left, each with the request that makes it leave. */
-  readonly exits = new Map<string, (link: Link) => Promise<unknown>>()
+  readonly exits = new Map<string, (link: KafkaRunLink) => Promise<unknown>>()
   /** The joins that were sent. One may still wait, and add a member when the others have left. */
   readonly joins: Promise<unknown>[] = []
 
@@ -25,20 +25,20 @@ export class Group {
   }
 
   /** The fields with which a request names the group and its sender. */
-  identify({ name, instance }: Pick<Sender, "name" | "instance">): Identity {
+  identify({ name, instance }: Pick<RequestingMember, "name" | "instance">): Identity {
     return { groupId: this.id, memberId: this.memberIds.get(name) ?? "", groupInstanceId: instance ?? null }
   }
 
   /** Sends a request to the coordinator, and again while that is not ready. */
-  ask<Given extends Answer<object>>(
-    link: Link,
+  ask<Given extends StrictResponse<object>>(
+    link: KafkaRunLink,
     send: (broker: number) => Promise<Given>,
   ): Promise<Given | { readonly error: string }> {
     return link.atCoordinator("group", this.id, send)
   }
 
   /** Lets all members leave, so that the group can be deleted. */
-  async empty(link: Link): Promise<void> {
+  async empty(link: KafkaRunLink): Promise<void> {
     for (const exit of this.exits.values()) await exit(link)
     await Promise.allSettled(this.joins)
     for (const exit of this.exits.values()) await exit(link)
@@ -52,19 +52,19 @@ interface Identity {
 }
 
 /** The groups of a run, by the names that the model gives them. */
-export class Roster {
-  readonly #link: Link
-  readonly #groups = new Map<string, Group>()
+export class GroupRegistry {
+  readonly #link: KafkaRunLink
+  readonly #groups = new Map<string, TestedGroup>()
 
-  constructor(link: Link) {
+  constructor(link: KafkaRunLink) {
     this.#link = link
   }
 
-  get(name: string): Group {
-    return this.#groups.get(name) ?? this.add(name, new Group(this.#link.group(name)))
+  get(name: string): TestedGroup {
+    return this.#groups.get(name) ?? this.add(name, new TestedGroup(this.#link.group(name)))
   }
 
-  add(name: string, group: Group): Group {
+  add(name: string, group: TestedGroup): TestedGroup {
     this.#groups.set(name, group)
     this.#link.cleanups.push(() => group.empty(this.#link))
     return group

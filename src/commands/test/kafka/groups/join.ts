@@ -1,65 +1,73 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import {
   type ClassicOperations,
-  type Joiner,
+  type JoiningMember,
+  type JoinRound,
   metadataOf,
-  type Round,
 } from "../../../../oracle/strict/kafka/operations/groups.ts"
 import type { Answers } from "../../../../wire/kafka/messages.ts"
-import type { Link } from "../link.ts"
-import { refusal } from "../refusal.ts"
-import type { Terms } from "../terms/terms.ts"
-import type { Group } from "./group.ts"
-import { labelled, labelOf } from "./labels.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { toRejection } from "../refusal.ts"
+import type { ClusterConstraints } from "../terms/terms.ts"
+import type { TestedGroup } from "./group.ts"
+import { decodeLabel, encodeLabel } from "./labels.ts"
 import { allUnlessRefused, heartbeat, leave, protocolType } from "./member.ts"
 
 /** Milliseconds that the first join of a group may wait for more members. No join waits beyond its rebalance timeout. */
-const initialDelay = ({ settings, sessionTimeout }: Terms): number =>
+const initialDelay = ({ settings, sessionTimeout }: ClusterConstraints): number =>
   settings.areHidden ? sessionTimeout : Math.max(3000, ...settings.numbers("group.initial.rebalance.delay.ms"))
 
-interface Joined extends Pick<Round, "idRequired"> {
+interface Joined extends Pick<JoinRound, "idRequired"> {
   readonly name: string
   readonly answer: Answers["JoinGroup"]
 }
 
 /** Joins as a client does: again with the id that the first response gives. */
-function join(link: Link, group: Group, member: Joiner, channel: number): Promise<Answer<Joined>> {
+function join(
+  link: KafkaRunLink,
+  group: TestedGroup,
+  member: JoiningMember,
+  channel: number,
+): Promise<StrictResponse<Joined>> {
   const { name, instance, rebalanceTimeout } = member
-  const { terms } = link.brokers
-  const sessionTimeoutMs = terms.sessionTimeout
+  const { constraints } = link.brokers
+  const sessionTimeoutMs = constraints.sessionTimeout
   // Version 1 added the rebalance timeout, and version 5 the instance id.
   let minVersion = 0
   if (rebalanceTimeout !== undefined) minVersion = 1
   if (instance !== undefined) minVersion = 5
-  const sending = { minVersion, channel: `member ${channel}`, waits: initialDelay(terms) }
-  const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sending) >= 4
+  const sendOptions = { minVersion, channel: `member ${channel}`, waits: initialDelay(constraints) }
+  const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sendOptions) >= 4
   const send = async (broker: number): Promise<Answers["JoinGroup"]> => {
     const request = {
       ...group.identify(member),
       sessionTimeoutMs,
       rebalanceTimeoutMs: rebalanceTimeout ?? sessionTimeoutMs,
       protocolType,
-      protocols: member.protocols.map((one) => ({ name: one, metadata: labelled(metadataOf(member, one)) })),
+      protocols: member.protocols.map((one) => ({ name: one, metadata: encodeLabel(metadataOf(member, one)) })),
     }
-    const answer = await link.call(broker, "JoinGroup", request, sending)
+    const answer = await link.call(broker, "JoinGroup", request, sendOptions)
     if (answer.memberId !== "") {
       group.memberIds.set(name, answer.memberId)
       group.exits.set(name, (last) => leave(last, group, member))
     }
     return answer
   }
-  const joined = group.ask<Answer<Joined>>(link, async (broker) => {
+  const joined = group.ask<StrictResponse<Joined>>(link, async (broker) => {
     const first = await send(broker)
-    const idRequired = refusal(first.errorCode)?.error === "MEMBER_ID_REQUIRED"
+    const idRequired = toRejection(first.errorCode)?.error === "MEMBER_ID_REQUIRED"
     const answer = idRequired ? await send(broker) : first
-    return refusal(answer.errorCode) ?? { name, answer, ...(needsId && { idRequired }) }
+    return toRejection(answer.errorCode) ?? { name, answer, ...(needsId && { idRequired }) }
   })
   group.joins.push(joined)
   return joined
 }
 
 /** Merges the JoinGroup responses of one rebalance. */
-async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]): Promise<Answer<Round>> {
+async function mergeJoinResponses(
+  group: TestedGroup,
+  joins: readonly Promise<StrictResponse<Joined>>[],
+): Promise<StrictResponse<JoinRound>> {
   const joined = await allUnlessRefused(joins)
   if ("error" in joined) return joined
   const distinct = <Value>(of: (answer: Answers["JoinGroup"]) => Value): Value[] => [
@@ -69,7 +77,10 @@ async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]):
   if (generations.length > 1) return { generations }
   const leaders = distinct(({ leader }) => group.nameOf(leader))
   const leading = joined.find(({ name }) => leaders.length === 1 && leaders[0] === name)
-  const entries = leading?.answer.members.map(({ memberId, metadata }) => [group.nameOf(memberId), labelOf(metadata)])
+  const entries = leading?.answer.members.map(({ memberId, metadata }) => [
+    group.nameOf(memberId),
+    decodeLabel(metadata),
+  ])
   const idRequired = joined[0]?.idRequired
   return {
     generations,
@@ -84,10 +95,10 @@ async function roundOf(group: Group, joins: readonly Promise<Answer<Joined>>[]):
 
 /** One member joins, and the others when a heartbeat tells them to. */
 export async function joinRound(
-  link: Link,
-  group: Group,
+  link: KafkaRunLink,
+  group: TestedGroup,
   { member, others, generation }: Omit<ClassicOperations["joinGroup"]["request"], "group">,
-): Promise<Answer<Round>> {
+): Promise<StrictResponse<JoinRound>> {
   group.isClassic = true
   // A broker may keep a new connection waiting, and that must not count as the time of the rebalance.
   await group.ask(link, async (broker) => {
@@ -96,7 +107,7 @@ export async function joinRound(
   })
   const first = join(link, group, member, 0)
   const [watcher] = others
-  if (watcher === undefined) return roundOf(group, [first])
+  if (watcher === undefined) return mergeJoinResponses(group, [first])
 
   let isAnswered = false
   void Promise.allSettled([first]).then(() => {
@@ -104,12 +115,12 @@ export async function joinRound(
   })
   const end = performance.now() + link.brokers.timeout / 2
   const { error } = await link.until(
-    () => heartbeat(link, group, { ...watcher, epoch: generation }, { isAside: true }),
+    () => heartbeat(link, group, { ...watcher, epoch: generation }, { isAuxiliary: true }),
     (answer) => answer.error !== undefined || isAnswered || performance.now() > end,
   )
   const othersAlerted = error !== undefined
   if (!othersAlerted && !isAnswered) return { othersAlerted }
   const later = othersAlerted ? others.map((other, index) => join(link, group, other, index + 1)) : []
-  const round = await roundOf(group, [first, ...later])
+  const round = await mergeJoinResponses(group, [first, ...later])
   return { ...round, othersAlerted }
 }

@@ -1,66 +1,71 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { ClassicOperations } from "../../../../oracle/strict/kafka/operations/groups.ts"
-import type { Sender } from "../../../../oracle/strict/kafka/operations/offsets.ts"
-import type { Link, Sending } from "../link.ts"
-import { refusal } from "../refusal.ts"
-import type { Group } from "./group.ts"
-import { labelled, labelOf } from "./labels.ts"
+import type { RequestingMember } from "../../../../oracle/strict/kafka/operations/offsets.ts"
+import type { KafkaRunLink, KafkaSendOptions } from "../link.ts"
+import { toRejection } from "../refusal.ts"
+import type { TestedGroup } from "./group.ts"
+import { decodeLabel, encodeLabel } from "./labels.ts"
 
 type Sync = ClassicOperations["syncGroup"]
 
 export const protocolType = "consumer"
 
 /** Heartbeat, SyncGroup and LeaveGroup all have the instance id from version 3 on. */
-const versionsFor = ({ instance }: Pick<Sender, "instance">): Sending => ({
+const selectVersions = ({ instance }: Pick<RequestingMember, "instance">): KafkaSendOptions => ({
   minVersion: instance === undefined ? 0 : 3,
 })
 
 /** All responses, or the first rejection. Requests that wait for the rejected one would get no response. */
 export function allUnlessRefused<Given extends object>(
-  pending: readonly Promise<Answer<Given>>[],
+  pending: readonly Promise<StrictResponse<Given>>[],
 ): Promise<readonly Given[] | { readonly error: string }> {
   return new Promise((resolve, reject) => {
     const watched = pending.map(async (one) => {
-      const answer = await one
-      if (answer.error !== undefined) resolve({ error: answer.error })
-      return answer as Given
+      const response = await one
+      if (response.error !== undefined) resolve({ error: response.error })
+      return response as Given
     })
     Promise.all(watched).then(resolve, reject)
   })
 }
 
-export function heartbeat(link: Link, group: Group, member: Sender, sending: Sending = {}): Promise<Answer<object>> {
+export function heartbeat(
+  link: KafkaRunLink,
+  group: TestedGroup,
+  member: RequestingMember,
+  sendOptions: KafkaSendOptions = {},
+): Promise<StrictResponse<object>> {
   const request = { ...group.identify(member), generationId: member.epoch }
   return group.ask(link, async (broker) => {
-    const { errorCode } = await link.call(broker, "Heartbeat", request, { ...versionsFor(member), ...sending })
-    return refusal(errorCode) ?? {}
+    const { errorCode } = await link.call(broker, "Heartbeat", request, { ...selectVersions(member), ...sendOptions })
+    return toRejection(errorCode) ?? {}
   })
 }
 
 export async function leave(
-  link: Link,
-  group: Group,
-  member: Pick<Sender, "name" | "instance">,
-): Promise<Answer<object>> {
+  link: KafkaRunLink,
+  group: TestedGroup,
+  member: Pick<RequestingMember, "name" | "instance">,
+): Promise<StrictResponse<object>> {
   const identity = group.identify(member)
-  const answer = await group.ask(link, async (broker) => {
+  const response = await group.ask(link, async (broker) => {
     const request = { ...identity, members: [identity] }
-    const { errorCode, members } = await link.call(broker, "LeaveGroup", request, versionsFor(member))
-    return refusal(errorCode, ...members.map((one) => one.errorCode)) ?? {}
+    const { errorCode, members } = await link.call(broker, "LeaveGroup", request, selectVersions(member))
+    return toRejection(errorCode, ...members.map((one) => one.errorCode)) ?? {}
   })
   group.exits.delete(member.name)
-  return answer
+  return response
 }
 
 export async function sync(
-  link: Link,
-  group: Group,
+  link: KafkaRunLink,
+  group: TestedGroup,
   { protocol, members }: Sync["request"],
-): Promise<Answer<Sync["answer"]>> {
+): Promise<StrictResponse<Sync["answer"]>> {
   const sent = members.map((member, index) => {
     const assignments = Object.entries(member.assigns ?? {}).map(([name, share]) => ({
       memberId: group.identify({ name }).memberId,
-      assignment: labelled(share),
+      assignment: encodeLabel(share),
     }))
     const request = {
       ...group.identify(member),
@@ -69,12 +74,12 @@ export async function sync(
       protocolName: protocol,
       assignments,
     }
-    const sending = { ...versionsFor(member), channel: `member ${index}` }
-    return group.ask<Answer<{ readonly entry: readonly [string, string] }>>(link, async (broker) => {
-      const { errorCode, assignment } = await link.call(broker, "SyncGroup", request, sending)
-      return refusal(errorCode) ?? { entry: [member.name, labelOf(assignment)] }
+    const sendOptions = { ...selectVersions(member), channel: `member ${index}` }
+    return group.ask<StrictResponse<{ readonly entry: readonly [string, string] }>>(link, async (broker) => {
+      const { errorCode, assignment } = await link.call(broker, "SyncGroup", request, sendOptions)
+      return toRejection(errorCode) ?? { entry: [member.name, decodeLabel(assignment)] }
     })
   })
-  const answers = await allUnlessRefused(sent)
-  return "error" in answers ? answers : { assignments: Object.fromEntries(answers.map(({ entry }) => entry)) }
+  const responses = await allUnlessRefused(sent)
+  return "error" in responses ? responses : { assignments: Object.fromEntries(responses.map(({ entry }) => entry)) }
 }

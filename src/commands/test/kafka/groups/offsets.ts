@@ -1,14 +1,14 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import type { OffsetOperations } from "../../../../oracle/strict/kafka/operations/offsets.ts"
 import { Garbled } from "../../../../wire/garbled.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
-import type { Calls } from "../calls.ts"
-import type { Link } from "../link.ts"
+import type { KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink } from "../link.ts"
 import { topicIdOf } from "../logs/routing.ts"
-import { isNotYet, refusal } from "../refusal.ts"
-import type { Group, Roster } from "./group.ts"
+import { isRetriable, toRejection } from "../refusal.ts"
+import type { GroupRegistry, TestedGroup } from "./group.ts"
 
 type Fetch = OffsetOperations["fetchOffsets"]
 
@@ -19,19 +19,19 @@ const firstVersion = 1
 const since = (...versions: readonly (number | false)[]): number =>
   Math.max(firstVersion, ...versions.filter((version) => version !== false))
 
-const topicOf = (link: Link) => ({ name: link.topic, topicId: topicIdOf(link) ?? uuid.fallback })
+const topicOf = (link: KafkaRunLink) => ({ name: link.topic, topicId: topicIdOf(link) ?? uuid.fallback })
 
 /** From version 10 on, a request needs the id of the topic. */
-const lastVersion = (link: Link): number | undefined => (topicIdOf(link) === undefined ? 9 : undefined)
+const lastVersion = (link: KafkaRunLink): number | undefined => (topicIdOf(link) === undefined ? 9 : undefined)
 
 async function commit(
-  link: Link,
-  group: Group,
+  link: KafkaRunLink,
+  group: TestedGroup,
   broker: number,
   { offsets, member }: OffsetOperations["commitOffsets"]["request"],
-): Promise<Answer<object>> {
+): Promise<StrictResponse<object>> {
   if (offsets.some(({ metadata }) => metadata.length >= largeMetadata)) link.require("largeRecords")
-  const { settings } = link.brokers.terms
+  const { settings } = link.brokers.constraints
   link.relyOn(
     "offsets.retention.minutes",
     60_000 * (settings.areHidden ? 1 : settings.least("offsets.retention.minutes")),
@@ -53,29 +53,29 @@ async function commit(
   const answered = topics.flatMap((topic) => topic.partitions)
   if (answered.length !== offsets.length)
     throw new Garbled(`expected a response for ${offsets.length} partitions, found ${answered.length}`)
-  return refusal(...answered.map(({ errorCode }) => errorCode)) ?? {}
+  return toRejection(...answered.map(({ errorCode }) => errorCode)) ?? {}
 }
 
 async function fetch(
-  link: Link,
-  roster: Roster,
+  link: KafkaRunLink,
+  registry: GroupRegistry,
   broker: number,
   given: Fetch["request"],
-): Promise<Answer<Fetch["answer"]>> {
+): Promise<StrictResponse<Fetch["answer"]>> {
   const { partitions, asksForAll = false, requireStable = false, after } = given
-  const groupId = roster.get(given.group).id
+  const groupId = registry.get(given.group).id
   const topics = asksForAll ? null : [{ ...topicOf(link), partitionIndexes: partitions }]
-  const groups = [...(after === undefined ? [] : [roster.get(after).id]), groupId].map((id) => ({
+  const groups = [...(after === undefined ? [] : [registry.get(after).id]), groupId].map((id) => ({
     groupId: id,
     topics,
   }))
   const minVersion = since(asksForAll && 2, requireStable && 7, after !== undefined && 8)
-  const sending = { minVersion, maxVersion: lastVersion(link) }
-  const version = link.version("OffsetFetch", sending)
-  const answer = await link.call(broker, "OffsetFetch", { groupId, topics, groups, requireStable }, sending)
-  const own = version < 8 ? answer : only(answer.groups.filter((group) => group.groupId === groupId))
+  const sendOptions = { minVersion, maxVersion: lastVersion(link) }
+  const version = link.version("OffsetFetch", sendOptions)
+  const response = await link.call(broker, "OffsetFetch", { groupId, topics, groups, requireStable }, sendOptions)
+  const own = version < 8 ? response : only(response.groups.filter((group) => group.groupId === groupId))
   const entries = own.topics.flatMap((topic) => topic.partitions)
-  const refused = refusal(own.errorCode, ...entries.map(({ errorCode }) => errorCode))
+  const refused = toRejection(own.errorCode, ...entries.map(({ errorCode }) => errorCode))
   if (refused !== undefined) return refused
   // Clients read a partition that is left out as one without an offset.
   const found = partitions.map((partition) => entries.find(({ partitionIndex }) => partitionIndex === partition))
@@ -86,37 +86,42 @@ async function fetch(
   }
 }
 
-async function coordinatorAt(link: Link, broker: number, { id }: Group): Promise<Answer<{ readonly broker: number }>> {
-  const answer = await link.call(broker, "FindCoordinator", { key: id, coordinatorKeys: [id] })
-  const { errorCode, nodeId } = link.version("FindCoordinator") < 4 ? answer : only(answer.coordinators)
-  return refusal(errorCode) ?? { broker: nodeId }
+async function findCoordinatorAt(
+  link: KafkaRunLink,
+  broker: number,
+  { id }: TestedGroup,
+): Promise<StrictResponse<{ readonly broker: number }>> {
+  const response = await link.call(broker, "FindCoordinator", { key: id, coordinatorKeys: [id] })
+  const { errorCode, nodeId } = link.version("FindCoordinator") < 4 ? response : only(response.coordinators)
+  return toRejection(errorCode) ?? { broker: nodeId }
 }
 
-export function offsetCalls(link: Link, roster: Roster): Calls<keyof OffsetOperations> {
+export function createOffsetCalls(link: KafkaRunLink, registry: GroupRegistry): KafkaCalls<keyof OffsetOperations> {
   const { ids } = link.brokers
   return {
     async commitOffsets(request) {
-      const group = roster.get(request.group)
+      const group = registry.get(request.group)
       if (request.isAstray !== true) return group.ask(link, (broker) => commit(link, group, broker, request))
-      const found = await group.ask<Answer<{ readonly broker: number }>>(link, async (broker) => ({ broker }))
+      const found = await group.ask<StrictResponse<{ readonly broker: number }>>(link, async (broker) => ({ broker }))
       return found.error === undefined
         ? commit(link, group, ids.find((id) => id !== found.broker) ?? found.broker, request)
         : found
     },
-    fetchOffsets: (request) => roster.get(request.group).ask(link, (broker) => fetch(link, roster, broker, request)),
+    fetchOffsets: (request) =>
+      registry.get(request.group).ask(link, (broker) => fetch(link, registry, broker, request)),
     deleteGroup({ group: name }) {
-      const group = roster.get(name)
+      const group = registry.get(name)
       return group.ask(link, async (broker) => {
         const { results } = await link.call(broker, "DeleteGroups", { groupsNames: [group.id] })
-        return refusal(only(results).errorCode) ?? {}
+        return toRejection(only(results).errorCode) ?? {}
       })
     },
     async findCoordinator({ group }) {
       const named = new Set<number>()
       for (const broker of ids) {
         const found = await link.until(
-          () => coordinatorAt(link, broker, roster.get(group)),
-          (answer) => !isNotYet(answer),
+          () => findCoordinatorAt(link, broker, registry.get(group)),
+          (response) => !isRetriable(response),
         )
         if (found.error !== undefined) return { error: found.error }
         named.add(found.broker)

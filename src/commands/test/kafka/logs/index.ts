@@ -1,21 +1,21 @@
 import type { LogOperations } from "../../../../oracle/strict/kafka/operations/logs.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
-import type { Calls } from "../calls.ts"
-import type { Link } from "../link.ts"
-import { fetchCalls } from "./fetch.ts"
-import { sessionCalls, waitingCalls } from "./following.ts"
-import { metadataCalls } from "./metadata.ts"
-import { offsetCalls } from "./offsets.ts"
-import { produceCalls } from "./produce.ts"
-import { topicCalls } from "./topics.ts"
+import type { KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { createFetchCalls } from "./fetch.ts"
+import { createSessionCalls, createWaitingCalls } from "./following.ts"
+import { createMetadataCalls } from "./metadata.ts"
+import { createOffsetCalls } from "./offsets.ts"
+import { createProduceCalls } from "./produce.ts"
+import { createTopicCalls } from "./topics.ts"
 
 /** The requests about topics and their logs. */
-export const logCalls = (link: Link): Calls<keyof LogOperations | keyof TopicOperations> => ({
-  ...topicCalls(link),
-  ...metadataCalls(link),
-  ...produceCalls(link),
-  ...fetchCalls(link),
-  ...waitingCalls(link),
-  ...sessionCalls(link),
-  ...offsetCalls(link),
+export const createLogCalls = (link: KafkaRunLink): KafkaCalls<keyof LogOperations | keyof TopicOperations> => ({
+  ...createTopicCalls(link),
+  ...createMetadataCalls(link),
+  ...createProduceCalls(link),
+  ...createFetchCalls(link),
+  ...createWaitingCalls(link),
+  ...createSessionCalls(link),
+  ...createOffsetCalls(link),
 })

@@ -1,24 +1,28 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
-import type { Served } from "../../../../oracle/strict/kafka/operations/topics.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
+import type { ReadyTopic } from "../../../../oracle/strict/kafka/operations/topics.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
-import type { Link } from "../link.ts"
-import { refusal } from "../refusal.ts"
-import { type Description, describe } from "./metadata.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { toRejection } from "../refusal.ts"
+import { describe, type TopicDescription } from "./metadata.ts"
 
-const aside = { isAside: true } as const
+const auxiliary = { isAuxiliary: true } as const
 
 /**
  * Waits until every broker knows the run's topic with at least some partitions, and each leader serves. With `creates`, it
  * lets the first request create the topic.
  */
-export async function awaitServed(link: Link, least: number, creates = false): Promise<Answer<Served>> {
+export async function awaitServed(
+  link: KafkaRunLink,
+  least: number,
+  creates = false,
+): Promise<StrictResponse<ReadyTopic>> {
   const { ids } = link.brokers
-  const hasLeaders = ({ leaders = [] }: Description): boolean =>
+  const hasLeaders = ({ leaders = [] }: TopicDescription): boolean =>
     leaders.length > 0 && leaders.every((id) => ids.includes(id))
-  const isReady = (topic: Description): boolean => hasLeaders(topic) && (topic.partitions ?? 0) >= least
-  let topic: Description = { error: "no broker" }
+  const isReady = (topic: TopicDescription): boolean => hasLeaders(topic) && (topic.partitions ?? 0) >= least
+  let topic: TopicDescription = { error: "no broker" }
   for (const broker of ids) {
-    topic = await link.until(() => describe(link, broker, link.topic, aside, creates), isReady)
+    topic = await link.until(() => describe(link, broker, link.topic, auxiliary, creates), isReady)
     if (!hasLeaders(topic))
       return { error: `ok, but Metadata of broker ${broker} then gives ${topic.error ?? "no leader"}` }
   }
@@ -35,9 +39,9 @@ export async function awaitServed(link: Link, least: number, creates = false): P
 }
 
 /** The error of a broker that does not serve all its partitions yet. */
-async function probe(link: Link, broker: number, leaders: readonly number[]): Promise<string | undefined> {
+async function probe(link: KafkaRunLink, broker: number, leaders: readonly number[]): Promise<string | undefined> {
   const partitions = leaders.flatMap((id, partitionIndex) => (id === broker ? [{ partitionIndex, timestamp: -1 }] : []))
-  const { topics } = await link.call(broker, "ListOffsets", { topics: [{ name: link.topic, partitions }] }, aside)
+  const { topics } = await link.call(broker, "ListOffsets", { topics: [{ name: link.topic, partitions }] }, auxiliary)
   const refused = topics.flatMap((topic) => topic.partitions).find(({ errorCode }) => errorCode !== 0)
-  return refusal(refused?.errorCode ?? 0)?.error
+  return toRejection(refused?.errorCode ?? 0)?.error
 }

@@ -1,37 +1,50 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
-import type { Batch, Produce } from "../../../../oracle/strict/kafka/operations/logs.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
+import type { StrictBatch, StrictProduceRequest } from "../../../../oracle/strict/kafka/operations/logs.ts"
 import { type Answers, only, type Requests } from "../../../../wire/kafka/messages.ts"
 import { newBatch } from "../../../../wire/kafka/records/batch.ts"
 import { magicOf, writeBatches } from "../../../../wire/kafka/records.ts"
-import { NotOffered } from "../../server.ts"
-import type { Calls } from "../calls.ts"
-import type { Link, Sending } from "../link.ts"
-import { isNotYet, refusal } from "../refusal.ts"
-import { isLarge, wireRecord } from "./records.ts"
-import { atLeaders, newestFor, partFor, topicIdOf } from "./routing.ts"
+import { NotOfferedError } from "../../server.ts"
+import type { KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink, KafkaSendOptions } from "../link.ts"
+import { isRetriable, toRejection } from "../refusal.ts"
+import { isLarge, toWireRecord } from "./records.ts"
+import { findPartition, newestUsableVersion, sendToLeaders, topicIdOf } from "./routing.ts"
 
-type Result = Answer<{ readonly offset: number }>
+type Result = StrictResponse<{ readonly offset: number }>
 
-type How = Omit<Produce, keyof Batch>
+type ProduceCallOptions = Omit<StrictProduceRequest, keyof StrictBatch>
 
 /** The versions that can carry some batches. */
-function versionsFor(link: Link, batches: readonly Batch[], how: How): Sending {
+function selectVersions(
+  link: KafkaRunLink,
+  batches: readonly StrictBatch[],
+  options: ProduceCallOptions,
+): KafkaSendOptions {
   const records = batches.flatMap((batch) => batch.records)
   const hasTimes = records.every(({ time }) => time !== null)
   // Kafka 4 has dropped the old formats. It still lists the versions of Produce that carry them, and refuses those.
   const [oldestFetch = 0] = link.brokers.offer.versions.Fetch ?? []
-  const needsBatch = oldestFetch >= 4 || how.producer !== undefined || records.some(({ headers }) => headers.length > 0)
+  const needsBatch =
+    oldestFetch >= 4 || options.producer !== undefined || records.some(({ headers }) => headers.length > 0)
   return {
-    minVersion: Math.max(how.minVersion ?? 0, hasTimes ? 2 : 0, needsBatch ? 3 : 0, how.compression === "zstd" ? 7 : 0),
-    maxVersion: Math.min(how.maxVersion ?? Number.POSITIVE_INFINITY, hasTimes ? newestFor(link, "Produce") : 1),
+    minVersion: Math.max(
+      options.minVersion ?? 0,
+      hasTimes ? 2 : 0,
+      needsBatch ? 3 : 0,
+      options.compression === "zstd" ? 7 : 0,
+    ),
+    maxVersion: Math.min(
+      options.maxVersion ?? Number.POSITIVE_INFINITY,
+      hasTimes ? newestUsableVersion(link, "Produce") : 1,
+    ),
   }
 }
 
-function bytesOf(link: Link, { records }: Batch, how: How, version: number): Buffer {
-  const { compression = "none", producer, transactionalId, hasWrongChecksum } = how
+function encode(link: KafkaRunLink, { records }: StrictBatch, options: ProduceCallOptions, version: number): Buffer {
+  const { compression = "none", producer, transactionalId, hasWrongChecksum } = options
   const magic = magicOf("Produce", version)
   const batch = newBatch(
-    records.map((record) => wireRecord(link, record)),
+    records.map((record) => toWireRecord(link, record)),
     {
       magic,
       compression,
@@ -45,46 +58,61 @@ function bytesOf(link: Link, { records }: Batch, how: How, version: number): Buf
   return bytes
 }
 
-function requestFor(link: Link, batches: readonly Batch[], how: How, version: number): Requests["Produce"] {
+function buildRequest(
+  link: KafkaRunLink,
+  batches: readonly StrictBatch[],
+  options: ProduceCallOptions,
+  version: number,
+): Requests["Produce"] {
   link.require("records")
   if (batches.some(({ records }) => records.some(isLarge))) link.require("largeRecords")
-  link.hasZstd ||= how.compression === "zstd"
+  link.hasZstd ||= options.compression === "zstd"
   const partitionData = batches.map((batch) => ({
     index: batch.partition,
-    records: bytesOf(link, batch, how, version),
+    records: encode(link, batch, options, version),
   }))
   return {
-    transactionalId: how.transactionalId === undefined ? null : link.named(how.transactionalId),
-    acks: how.acks === "all" ? -1 : Number(how.acks),
+    transactionalId: options.transactionalId === undefined ? null : link.named(options.transactionalId),
+    acks: options.acks === "all" ? -1 : Number(options.acks),
     timeoutMs: link.brokers.timeout,
     topicData: [{ name: link.topic, topicId: topicIdOf(link) ?? "", partitionData }],
   }
 }
 
-function resultIn({ responses }: Answers["Produce"], { partition }: Batch): Result {
+function readResult({ responses }: Answers["Produce"], { partition }: StrictBatch): Result {
   const parts = responses.flatMap(({ partitionResponses }) => partitionResponses)
-  const { errorCode, baseOffset } = partFor(partition, parts, ({ index }) => index)
-  return refusal(errorCode) ?? { offset: baseOffset }
+  const { errorCode, baseOffset } = findPartition(partition, parts, ({ index }) => index)
+  return toRejection(errorCode) ?? { offset: baseOffset }
 }
 
 /** Like Kafka 4, a server may list the versions that carry the old formats, and refuse them. */
 const noOldFormats = ["UNSUPPORTED_VERSION", "UNSUPPORTED_FOR_MESSAGE_FORMAT"]
 
-async function send(link: Link, broker: number, batches: readonly Batch[], how: How): Promise<readonly Result[]> {
-  const sending = versionsFor(link, batches, how)
-  const version = link.version("Produce", sending)
-  const answer = await link.call(broker, "Produce", requestFor(link, batches, how, version), sending)
-  const results = batches.map((batch) => resultIn(answer, batch))
-  if (version < 3 && results.every(({ error = "" }) => noOldFormats.includes(error))) throw new NotOffered("Produce")
+async function send(
+  link: KafkaRunLink,
+  broker: number,
+  batches: readonly StrictBatch[],
+  options: ProduceCallOptions,
+): Promise<readonly Result[]> {
+  const sendOptions = selectVersions(link, batches, options)
+  const version = link.version("Produce", sendOptions)
+  const response = await link.call(broker, "Produce", buildRequest(link, batches, options, version), sendOptions)
+  const results = batches.map((batch) => readResult(response, batch))
+  if (version < 3 && results.every(({ error = "" }) => noOldFormats.includes(error)))
+    throw new NotOfferedError("Produce")
   return results
 }
 
 /** Sends a write on a connection of its own, and reads no response. Returns whether one came, unless the connection is cut. */
-async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ readonly answered?: boolean }> {
+async function sendOnly(
+  link: KafkaRunLink,
+  broker: number,
+  write: StrictProduceRequest,
+): Promise<{ readonly answered?: boolean }> {
   // Without a response, a refusal of the old formats would look like a lost record.
   const minVersion = Math.max(3, write.minVersion ?? 0)
-  const version = link.version("Produce", versionsFor(link, [write], { ...write, minVersion }))
-  const request = requestFor(link, [write], write, version)
+  const version = link.version("Produce", selectVersions(link, [write], { ...write, minVersion }))
+  const request = buildRequest(link, [write], write, version)
   const connection = await link.connection(broker, "unanswered")
   link.note("Produce", version)
   if (write.isCut === true) {
@@ -96,21 +124,21 @@ async function sendOnly(link: Link, broker: number, write: Produce): Promise<{ r
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
   const answered = connection.trouble?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)
-    throw link.lines.silence(connection, `the request after Produce v${version}`)
+    throw link.lines.explainNoResponse(connection, `the request after Produce v${version}`)
   return { answered }
 }
 
-export const produceCalls = (link: Link): Calls<"produce" | "produceToSeveral"> => ({
+export const createProduceCalls = (link: KafkaRunLink): KafkaCalls<"produce" | "produceToSeveral"> => ({
   async produce(write) {
     const leader = link.leader(write.partition)
     const broker = write.avoidsLeader === true ? (link.brokers.ids.find((id) => id !== leader) ?? leader) : leader
     if (write.acks === "0" || write.isCut === true) return sendOnly(link, broker, write)
     const ask = async (): Promise<Result> => only(await send(link, broker, [write], write))
-    return link.until(ask, (answer) => !isNotYet(answer))
+    return link.until(ask, (response) => !isRetriable(response))
   },
 
   produceToSeveral: async ({ batches }) => ({
-    results: await atLeaders(link, batches, async (leader, own) => {
+    results: await sendToLeaders(link, batches, async (leader, own) => {
       const results = await send(link, leader, own, { acks: "all" })
       return results.map((result) => result.error ?? result.offset ?? -1)
     }),

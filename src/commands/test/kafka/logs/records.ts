@@ -1,36 +1,41 @@
-import type { Fetch, Fetched, KafkaRecord } from "../../../../oracle/strict/kafka/operations/logs.ts"
+import type {
+  StrictFetchRequest,
+  StrictFetchResponse,
+  StrictRecord,
+} from "../../../../oracle/strict/kafka/operations/logs.ts"
 import { type Batch, isData, type NewRecord } from "../../../../wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted } from "../../../../wire/kafka/records.ts"
-import type { Link } from "../link.ts"
+import type { KafkaRunLink } from "../link.ts"
 
 /** A value of more bytes stands in the model as "r1 (70000 bytes)". */
 const longestText = 1000
 
 const allBytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
 
-function bytesOf(text: string): Buffer {
+function encode(text: string): Buffer {
   const [, name, size] = /^(r\d+) \((\d+) bytes\)$/.exec(text) ?? []
   return name === undefined
     ? Buffer.from(text)
     : Buffer.concat([Buffer.from(name), Buffer.alloc(Number(size), allBytes)], Number(size))
 }
 
-function textOf(bytes: Buffer | null): string | null {
+function decode(bytes: Buffer | null): string | null {
   if (bytes === null || bytes.length <= longestText) return bytes?.toString() ?? null
   const [name = "r0"] = /^r\d+/.exec(bytes.toString("latin1", 0, 10)) ?? []
   const text = `${name} (${bytes.length} bytes)`
-  return bytesOf(text).equals(bytes) ? text : `${bytes.length} bytes that were not written`
+  return encode(text).equals(bytes) ? text : `${bytes.length} bytes that were not written`
 }
 
-export const isLarge = ({ value }: KafkaRecord): boolean => value?.endsWith(" bytes)") === true
+export const isLarge = ({ value }: StrictRecord): boolean => value?.endsWith(" bytes)") === true
 
-export const timestampOf = ({ began }: Link, time: number | null): number => (time === null ? -1 : began + time)
+export const timestampOf = ({ began }: KafkaRunLink, time: number | null): number => (time === null ? -1 : began + time)
 
-export const timeOf = ({ began }: Link, timestamp: number): number | null => (timestamp < 0 ? null : timestamp - began)
+export const timeOf = ({ began }: KafkaRunLink, timestamp: number): number | null =>
+  timestamp < 0 ? null : timestamp - began
 
-export const wireRecord = (link: Link, { key, value, headers, time }: KafkaRecord): NewRecord => ({
+export const toWireRecord = (link: KafkaRunLink, { key, value, headers, time }: StrictRecord): NewRecord => ({
   key,
-  value: value === null ? null : bytesOf(value),
+  value: value === null ? null : encode(value),
   headers,
   timestamp: timestampOf(link, time),
 })
@@ -42,11 +47,11 @@ interface Sent {
 
 /** What Kafka's consumer makes of the batches of one partition. `magic` is the newest format of the request's version. */
 export function consume(
-  link: Link,
+  link: KafkaRunLink,
   sent: Sent,
-  { offset: from, isolation }: Pick<Fetch, "offset" | "isolation">,
+  { offset: from, isolation }: Pick<StrictFetchRequest, "offset" | "isolation">,
   magic: Batch["magic"],
-): Pick<Fetched, "records" | "next" | "keys" | "headers" | "times"> {
+): Pick<StrictFetchResponse, "records" | "next" | "keys" | "headers" | "times"> {
   const all = readBatches(sent.records)
   const batches =
     isolation === "read_committed" ? withoutAborted(all, sent.abortedTransactions ?? []) : all.filter(isData)
@@ -54,11 +59,11 @@ export function consume(
   const records = batches.flatMap((batch) => batch.records).filter(({ offset }) => offset >= from)
   const hasTimes = magic > 0 && batches.every(({ timestampType }) => timestampType === "create")
   return {
-    records: records.map(({ offset, value }) => [offset, textOf(value)]),
+    records: records.map(({ offset, value }) => [offset, decode(value)]),
     next: Math.max(from, (all.at(-1)?.lastOffset ?? -1) + 1),
-    keys: records.map(({ key }) => textOf(key)),
+    keys: records.map(({ key }) => decode(key)),
     ...(magic > 1 && {
-      headers: records.map(({ headers }) => headers.map(([name, value]) => [name, textOf(value)] as const)),
+      headers: records.map(({ headers }) => headers.map(([name, value]) => [name, decode(value)] as const)),
     }),
     ...(hasTimes && { times: records.map(({ timestamp }) => timeOf(link, timestamp)) }),
   }

@@ -1,50 +1,53 @@
-import type { Answer } from "../../../../oracle/strict/core/exchange.ts"
+import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
 import type { Answers } from "../../../../wire/kafka/messages.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
-import type { Calls } from "../calls.ts"
-import type { Link } from "../link.ts"
-import { refusal } from "../refusal.ts"
-import type { TopicForm } from "../terms/terms.ts"
+import type { KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { toRejection } from "../refusal.ts"
+import type { TopicTemplate } from "../terms/terms.ts"
 import { describe, topicName, withoutCreating } from "./metadata.ts"
 import { awaitServed } from "./new-topic.ts"
 
 /** With ZooKeeper, only the controller changes topics. */
-async function controller(link: Link): Promise<number> {
+async function findController(link: KafkaRunLink): Promise<number> {
   const { ids, first } = link.brokers
   if (ids.length === 1) return first
-  const { controllerId } = await link.call(first, "Metadata", { topics: [] }, { isAside: true })
+  const { controllerId } = await link.call(first, "Metadata", { topics: [] }, { isAuxiliary: true })
   return ids.includes(controllerId) ? controllerId : first
 }
 
-type NewTopic = TopicOperations["tryTopic"]["request"] & Partial<Pick<TopicForm, "configs">>
+type NewTopic = TopicOperations["tryTopic"]["request"] & Partial<Pick<TopicTemplate, "configs">>
 
-export async function sendCreate(link: Link, request: NewTopic): Promise<Answers["CreateTopics"]["topics"][number]> {
+export async function sendCreate(
+  link: KafkaRunLink,
+  request: NewTopic,
+): Promise<Answers["CreateTopics"]["topics"][number]> {
   const {
-    terms: { form },
+    constraints: { form },
     timeout,
   } = link.brokers
   const { other, partitions, replicationFactor = form.replicationFactor, validateOnly = false } = request
   const configs = Object.entries(request.configs ?? form.configs).map(([name, value]) => ({ name, value }))
   const topics = [{ name: topicName(link, other), numPartitions: partitions, replicationFactor, configs }]
-  const sending = { minVersion: validateOnly ? 1 : 0 }
-  const answer = await link.call(
-    await controller(link),
+  const sendOptions = { minVersion: validateOnly ? 1 : 0 }
+  const response = await link.call(
+    await findController(link),
     "CreateTopics",
     { topics, validateOnly, timeoutMs: timeout },
-    sending,
+    sendOptions,
   )
-  return only(answer.topics)
+  return only(response.topics)
 }
 
-const create = async (link: Link, request: NewTopic): Promise<Answer<object>> =>
-  refusal((await sendCreate(link, request)).errorCode) ?? {}
+const create = async (link: KafkaRunLink, request: NewTopic): Promise<StrictResponse<object>> =>
+  toRejection((await sendCreate(link, request)).errorCode) ?? {}
 
 /** The error of a broker that still knows the deleted topic. */
-async function awaitGone(link: Link): Promise<Answer<object>> {
+async function awaitGone(link: KafkaRunLink): Promise<StrictResponse<object>> {
   for (const broker of link.brokers.ids) {
     const { error } = await link.until(
-      () => describe(link, broker, link.topic, { ...withoutCreating, isAside: true }),
+      () => describe(link, broker, link.topic, { ...withoutCreating, isAuxiliary: true }),
       (topic) => topic.error !== undefined,
     )
     if (error === undefined) return { error: `ok, but Metadata of broker ${broker} still has the topic` }
@@ -52,7 +55,9 @@ async function awaitGone(link: Link): Promise<Answer<object>> {
   return {}
 }
 
-export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "deleteTopic" | "addPartitions"> => ({
+export const createTopicCalls = (
+  link: KafkaRunLink,
+): KafkaCalls<"createTopic" | "tryTopic" | "deleteTopic" | "addPartitions"> => ({
   async createTopic({ partitions }) {
     link.require("deletion")
     link.hasZstd = false
@@ -61,7 +66,7 @@ export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "dele
     // With ZooKeeper, a deleted topic keeps its name for a moment after the brokers have forgotten it.
     const { error } = await link.until(
       () => create(link, { partitions }),
-      (answer) => answer.error !== "TOPIC_ALREADY_EXISTS" || link.seen === undefined,
+      (response) => response.error !== "TOPIC_ALREADY_EXISTS" || link.seen === undefined,
     )
     return error === undefined ? awaitServed(link, 1) : { error }
   },
@@ -73,14 +78,14 @@ export const topicCalls = (link: Link): Calls<"createTopic" | "tryTopic" | "dele
     link.version("Metadata", withoutCreating)
     const name = topicName(link, other)
     const request = { topics: [{ name }], topicNames: [name], timeoutMs: link.brokers.timeout }
-    const { responses } = await link.call(await controller(link), "DeleteTopics", request)
-    const refused = refusal(only(responses).errorCode)
+    const { responses } = await link.call(await findController(link), "DeleteTopics", request)
+    const refused = toRejection(only(responses).errorCode)
     return refused ?? (other === undefined ? awaitGone(link) : {})
   },
 
   async addPartitions({ total }) {
     const request = { topics: [{ name: link.topic, count: total }], timeoutMs: link.brokers.timeout }
-    const { results } = await link.call(await controller(link), "CreatePartitions", request)
-    return refusal(only(results).errorCode) ?? awaitServed(link, total)
+    const { results } = await link.call(await findController(link), "CreatePartitions", request)
+    return toRejection(only(results).errorCode) ?? awaitServed(link, total)
   },
 })

@@ -1,18 +1,21 @@
-import type { Identity, Instance } from "../../../../oracle/strict/kafka/operations/producers.ts"
-import type { Link } from "../link.ts"
-import { type ProducerCalls, producerRequests } from "./requests.ts"
+import type {
+  StrictProducerIdentity,
+  StrictProducerInstance,
+} from "../../../../oracle/strict/kafka/operations/producers.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { createProducerRequests, type ProducerCalls } from "./requests.ts"
 
 /** A transactional id that may have an open transaction. */
 interface Unfinished {
-  readonly by: Instance
+  readonly by: StrictProducerInstance
   /** The partition of its last write. A run ends at a write that should have been refused, so only the last one can hang. */
   readonly partition?: number | undefined
 }
 
 /** The calls of producers. They keep track of transactions, so that a run leaves none open. */
-export function producerCalls(link: Link): ProducerCalls {
-  const requests = producerRequests(link)
-  const newest = new Map<string, Identity>()
+export function createProducerCalls(link: KafkaRunLink): ProducerCalls {
+  const requests = createProducerRequests(link)
+  const newest = new Map<string, StrictProducerIdentity>()
   const unfinished = new Map<string, Unfinished>()
 
   /** A request without a response may have begun a transaction too. */
@@ -45,20 +48,20 @@ export function producerCalls(link: Link): ProducerCalls {
     sendOffset: opening(requests.sendOffset),
 
     async initProducer(request) {
-      const answer = await requests.initProducer(request)
-      if (request.name !== undefined && answer.error === undefined) newest.set(request.name, answer)
-      return answer
+      const response = await requests.initProducer(request)
+      if (request.name !== undefined && response.error === undefined) newest.set(request.name, response)
+      return response
     },
 
     async endTransaction(request) {
       const { name, producerId, epoch } = request.by
-      const answer = await requests.endTransaction(request)
-      if (answer.error !== undefined) return answer
+      const response = await requests.endTransaction(request)
+      if (response.error !== undefined) return response
       const known = newest.get(name)
-      if (known?.producerId !== producerId || known.epoch !== epoch) return answer
+      if (known?.producerId !== producerId || known.epoch !== epoch) return response
       unfinished.delete(name)
-      newest.set(name, { ...known, ...answer })
-      return answer
+      newest.set(name, { ...known, ...response })
+      return response
     },
   }
 }

@@ -1,18 +1,22 @@
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import { longestTimeout } from "../../../../oracle/strict/kafka/producers/transactions.ts"
-import type { Breach, Hindered } from "../../server.ts"
-import type { Link } from "../link.ts"
+import type { BlockedError, RuleViolation } from "../../server.ts"
+import type { KafkaRunLink } from "../link.ts"
 import { above, below } from "./settings.ts"
 
 /** Bytes that hold any record which a coordinator writes for a run. */
 const coordinatorRecord = 8192
 
 /** The setting under which Kafka itself gives a response that violates a rule of the model. */
-export const excuseFor = (link: Link, breach: Breach): Hindered | undefined =>
-  (breach.answer.error === undefined ? forSuccess(link, breach) : forError(link, breach)) ?? forTime(link, breach)
+export const findExemption = (link: KafkaRunLink, violation: RuleViolation): BlockedError | undefined =>
+  (violation.answer.error === undefined ? exemptSuccess(link, violation) : exemptError(link, violation)) ??
+  exemptTiming(link, violation)
 
-function forSuccess({ brokers: { terms, timeout } }: Link, { rule }: Breach): Hindered | undefined {
-  const { settings } = terms
+function exemptSuccess(
+  { brokers: { constraints, timeout } }: KafkaRunLink,
+  { rule }: RuleViolation,
+): BlockedError | undefined {
+  const { settings } = constraints
   switch (rule) {
     case "commit-metadata-is-limited":
       return settings.blame(
@@ -40,8 +44,11 @@ function forSuccess({ brokers: { terms, timeout } }: Link, { rule }: Breach): Hi
   }
 }
 
-function forError({ brokers: { terms }, lastSent = "" }: Link, { rule, answer }: Breach): Hindered | undefined {
-  const { settings, unsuited } = terms
+function exemptError(
+  { brokers: { constraints }, lastSent = "" }: KafkaRunLink,
+  { rule, answer }: RuleViolation,
+): BlockedError | undefined {
+  const { settings, unsuited } = constraints
   switch (`${lastSent.split(" ")[0]} ${answer.error}`) {
     case "OffsetCommit OFFSET_METADATA_TOO_LARGE":
       return settings.blame("offset.metadata.max.bytes", below(100), "rejects the metadata of a commit")
@@ -71,6 +78,6 @@ function forError({ brokers: { terms }, lastSent = "" }: Link, { rule, answer }:
 export const lacksConsumer = (protocols: string): boolean => !/consumer/i.test(protocols)
 
 /** The model knows no clock. It expects neither an expiry nor the delay of a quota. */
-function forTime(link: Link, { rule, mayLag }: Breach): Hindered | undefined {
+function exemptTiming(link: KafkaRunLink, { rule, mayLag }: RuleViolation): BlockedError | undefined {
   return (mayLag || rule === "writes-wake-waiting-fetches" ? link.lines.throttling : undefined) ?? link.expiry
 }

@@ -1,40 +1,40 @@
 import { Garbled } from "../../../../wire/garbled.ts"
 import type { Answers, Api, Requests } from "../../../../wire/kafka/messages.ts"
-import { Hindered, NoAnswer, NotOffered, Stopped } from "../../server.ts"
-import type { Brokers } from "../brokers.ts"
-import { type Calls, callsOn } from "../calls.ts"
-import type { Link } from "../link.ts"
-import { learnGroups, learnTransactions } from "./coordinators.ts"
-import { below, Settings } from "./settings.ts"
-import type { Terms } from "./terms.ts"
-import { largestBatch, learnConfigs, learnForm } from "./topic-form.ts"
+import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../../server.ts"
+import type { TestedBrokers } from "../brokers.ts"
+import { createCalls, type KafkaCalls } from "../calls.ts"
+import type { KafkaRunLink } from "../link.ts"
+import { probeGroups, probeTransactions } from "./coordinators.ts"
+import { below, DescribedConfigs } from "./settings.ts"
+import type { ClusterConstraints } from "./terms.ts"
+import { largestBatch, probeConfigs, probeTemplate } from "./topic-form.ts"
 
 /** Reads the settings of a cluster, and tries out what they do not tell. It creates at most one topic, and deletes it. */
-export async function learnTerms(brokers: Brokers, shouldStop: () => boolean): Promise<void> {
-  const { terms } = brokers
-  const { bars } = terms
+export async function probeConstraints(brokers: TestedBrokers, shouldStop: () => boolean): Promise<void> {
+  const { constraints } = brokers
+  const { blockers } = constraints
   const link = brokers.newLink(shouldStop)
-  const calls = callsOn(link)
+  const calls = createCalls(link)
   const tryDeleting = async (other?: string): Promise<void> => {
-    const bar = await barTo(() => deleteTopic(link, calls, other))
-    bars.deletion ??= bar && `${bar}, and each run would leave a topic`
+    const blocker = await findBlocker(() => deleteTopic(link, calls, other))
+    blockers.deletion ??= blocker && `${blocker}, and each run would leave a topic`
   }
   try {
-    await barTo(() => readSettings(link))
+    await findBlocker(() => readSettings(link))
     await tryDeleting("missing")
-    const creates = bars.deletion === undefined
-    bars.creation = await barTo(async () => {
-      if (await learnForm(link, creates)) await learnConfigs(link, creates)
+    const creates = blockers.deletion === undefined
+    blockers.creation = await findBlocker(async () => {
+      if (await probeTemplate(link, creates)) await probeConfigs(link, creates)
     })
-    if (bars.creation !== undefined) return
-    bars.records = await barTo(() => tryRecords(link, calls))
-    bars.largeRecords = barToLargeRecords(terms)
+    if (blockers.creation !== undefined) return
+    blockers.records = await findBlocker(() => tryRecords(link, calls))
+    blockers.largeRecords = findLargeRecordsBlocker(constraints)
     const [groups, transactions] = await Promise.all([
-      barTo(() => learnGroups(link, calls)),
-      barTo(() => learnTransactions(link, calls)),
+      findBlocker(() => probeGroups(link, calls)),
+      findBlocker(() => probeTransactions(link, calls)),
     ])
-    bars.groups = groups
-    bars.transactions = transactions
+    blockers.groups = groups
+    blockers.transactions = transactions
     if (link.seen !== undefined) await tryDeleting()
   } finally {
     await link.close()
@@ -42,21 +42,22 @@ export async function learnTerms(brokers: Brokers, shouldStop: () => boolean): P
 }
 
 /** The setting, quota or ACL that blocks some requests. Other failures are ignored, because the runs will report them. */
-async function barTo(work: () => Promise<unknown>): Promise<string | undefined> {
+async function findBlocker(work: () => Promise<unknown>): Promise<string | undefined> {
   try {
     await work()
   } catch (error) {
-    if (error instanceof Hindered) return error.isHarmless ? undefined : error.message
-    if (![NoAnswer, NotOffered, Stopped, Garbled].some((kind) => error instanceof kind)) throw error
+    if (error instanceof BlockedError) return error.isHarmless ? undefined : error.message
+    if (![MissingResponseError, NotOfferedError, TestStoppedError, Garbled].some((kind) => error instanceof kind))
+      throw error
   }
   return undefined
 }
 
-async function readSettings(link: Link): Promise<void> {
-  const { ids, first, terms } = link.brokers
+async function readSettings(link: KafkaRunLink): Promise<void> {
+  const { ids, first, constraints } = link.brokers
   const ask = async <A extends Api>(broker: number, api: A, request: Requests[A]): Promise<Answers[A] | undefined> => {
-    const answer = await (await link.connection(broker)).call(api, request)
-    return typeof answer === "string" ? undefined : answer
+    const response = await (await link.connection(broker)).call(api, request)
+    return typeof response === "string" ? undefined : response
   }
   const configs = await Promise.all(
     ids.map((id) => ask(id, "DescribeConfigs", { resources: [{ resourceType: 4, resourceName: `${id}` }] })),
@@ -64,24 +65,25 @@ async function readSettings(link: Link): Promise<void> {
   // Kafka lists the quotas of addresses only if it is asked for them alone.
   const filters = [[], [{ entityType: "ip", matchType: 2 }]]
   const quotas = await Promise.all(filters.map((components) => ask(first, "DescribeClientQuotas", { components })))
-  terms.settings = Settings.from(
-    configs.flatMap((answer) => answer?.results ?? []),
+  constraints.settings = DescribedConfigs.from(
+    configs.flatMap((response) => response?.results ?? []),
     "DescribeConfigs on the cluster",
     quotas
-      .flatMap((answer) => answer?.entries ?? [])
+      .flatMap((response) => response?.entries ?? [])
       .flatMap(({ values }) => values.map(({ key, value }) => [key, `${value}`] as const)),
   )
 }
 
-async function deleteTopic(link: Link, calls: Calls, other: string | undefined): Promise<void> {
+async function deleteTopic(link: KafkaRunLink, calls: KafkaCalls, other: string | undefined): Promise<void> {
   const { error } = await calls.deleteTopic({ other })
   // Versions below 3 have no error of their own for this.
-  if (error === "INVALID_REQUEST" && link.version("DeleteTopics") < 3) throw new Hindered("delete.topic.enable=false")
+  if (error === "INVALID_REQUEST" && link.version("DeleteTopics") < 3)
+    throw new BlockedError("delete.topic.enable=false")
 }
 
 /** A write with acks=0 cannot show why it is refused, so this must be known before. */
-async function tryRecords({ brokers: { terms, hasAuthorizer } }: Link, calls: Calls): Promise<void> {
-  const { unsuited } = terms
+async function tryRecords({ brokers: { constraints, hasAuthorizer } }: KafkaRunLink, calls: KafkaCalls): Promise<void> {
+  const { unsuited } = constraints
   const stays = "and the server does not let the test change it"
   const loss =
     unsuited.blame("cleanup.policy", (value) => /compact/i.test(value), `compacts new topics, ${stays}`) ??
@@ -97,10 +99,10 @@ async function tryRecords({ brokers: { terms, hasAuthorizer } }: Link, calls: Ca
 }
 
 /** One large batch can use up a low quota for minutes. */
-function barToLargeRecords({ settings, unsuited }: Terms): string | undefined {
+function findLargeRecordsBlocker({ settings, unsuited }: ClusterConstraints): string | undefined {
   const effect = "is too low for the largest requests of the test"
   if (settings.areHidden)
-    return `the largest requests may exceed a limit or a quota. To read those, the user needs ${settings.lackedRight}`
+    return `the largest requests may exceed a limit or a quota. To read those, the user needs ${settings.missingPermission}`
   const limits = [
     "socket.request.max.bytes",
     "max.decompressed.message.bytes",

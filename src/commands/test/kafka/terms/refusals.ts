@@ -3,17 +3,17 @@ import { errorName } from "../../../../wire/kafka/errors.ts"
 import type { Api } from "../../../../wire/kafka/messages.ts"
 import { ownPrefix } from "../../options.ts"
 
-export interface Refused {
+export interface KafkaResponseError {
   readonly error: string
   readonly message?: unknown
 }
 
 /** The errors at any depth of a response. */
-export function errorsIn(value: unknown): readonly Refused[] {
+export function collectErrors(value: unknown): readonly KafkaResponseError[] {
   if (typeof value !== "object" || value === null || Buffer.isBuffer(value)) return []
   const { errorCode, partitionErrorCode, errorMessage } = value as Record<string, unknown>
   const code = Number(errorCode ?? partitionErrorCode ?? 0)
-  const inner = Object.values(value).flatMap(errorsIn)
+  const inner = Object.values(value).flatMap(collectErrors)
   return code === 0 ? inner : [{ error: errorName(code), message: errorMessage }, ...inner]
 }
 
@@ -30,20 +30,20 @@ const onTopics: { readonly [api in Api]?: string } = {
   TxnOffsetCommit: "Read",
 }
 
-export const lacking = (right: string, resources: string): string =>
+export const describeMissingPermission = (right: string, resources: string): string =>
   `the user lacks the permission ${right} on the ${resources} ${ownPrefix}*`
 
 const ownNames = new RegExp(`${ownPrefix}[\\w-]+`, "g")
 
 /** The right or the setting behind an error that nothing else causes. */
-export function lawfulCause(api: Api, { error, message }: Refused): string | undefined {
+export function findConfiguredCause(api: Api, { error, message }: KafkaResponseError): string | undefined {
   switch (error) {
     case "TOPIC_AUTHORIZATION_FAILED":
-      return lacking(onTopics[api] ?? "Describe", "topics")
+      return describeMissingPermission(onTopics[api] ?? "Describe", "topics")
     case "GROUP_AUTHORIZATION_FAILED":
-      return lacking(api === "DeleteGroups" ? "Delete" : "Read", "groups")
+      return describeMissingPermission(api === "DeleteGroups" ? "Delete" : "Read", "groups")
     case "TRANSACTIONAL_ID_AUTHORIZATION_FAILED":
-      return lacking("Write", "transactional ids")
+      return describeMissingPermission("Write", "transactional ids")
     case "CLUSTER_AUTHORIZATION_FAILED":
       return `the user lacks the permission ${api === "InitProducerId" ? "IdempotentWrite" : `for ${api}`} on the cluster`
     case "POLICY_VIOLATION":

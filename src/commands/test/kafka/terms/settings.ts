@@ -1,7 +1,7 @@
 import { printable } from "../../../../oracle/strict/core/text.ts"
 import { errorName } from "../../../../wire/kafka/errors.ts"
 import type { Answers } from "../../../../wire/kafka/messages.ts"
-import { Hindered } from "../../server.ts"
+import { BlockedError } from "../../server.ts"
 
 type Entry = readonly [name: string, value: string]
 
@@ -9,35 +9,39 @@ type Entry = readonly [name: string, value: string]
  * The settings and quotas of the brokers, or the settings of a topic. A server that does not list a setting is held to Kafka's
  * default. One that refuses to show them to this user may have any value.
  */
-export class Settings {
+export class DescribedConfigs {
   /** The right that would show them, if the user lacks it. */
-  readonly lackedRight: string | undefined
+  readonly missingPermission: string | undefined
   readonly #entries: readonly Entry[]
   readonly #names: readonly string[] | undefined
 
-  constructor(entries: readonly Entry[] = [], lackedRight?: string, names?: readonly string[]) {
+  constructor(entries: readonly Entry[] = [], missingPermission?: string, names?: readonly string[]) {
     this.#names = names
     this.#entries = entries
-    this.lackedRight = lackedRight
+    this.missingPermission = missingPermission
   }
 
-  static from(results: Answers["DescribeConfigs"]["results"], right: string, more: readonly Entry[] = []): Settings {
+  static from(
+    results: Answers["DescribeConfigs"]["results"],
+    right: string,
+    more: readonly Entry[] = [],
+  ): DescribedConfigs {
     const entries = results
       .flatMap(({ configs }) => configs)
       .flatMap(({ name, value }) => (value === null ? [] : [[name, value] as const]))
     const isDenied = results.some(({ errorCode }) => errorName(errorCode).endsWith("AUTHORIZATION_FAILED"))
-    return new Settings([...entries, ...more], isDenied ? right : undefined)
+    return new DescribedConfigs([...entries, ...more], isDenied ? right : undefined)
   }
 
   get areHidden(): boolean {
-    return this.lackedRight !== undefined
+    return this.missingPermission !== undefined
   }
 
   /** These settings, and no others. */
-  only(names: readonly string[]): Settings {
-    return new Settings(
+  only(names: readonly string[]): DescribedConfigs {
+    return new DescribedConfigs(
       this.#entries.filter(([name]) => names.includes(name)),
-      this.lackedRight,
+      this.missingPermission,
       names,
     )
   }
@@ -60,11 +64,13 @@ export class Settings {
   }
 
   /** An error that blames a setting, if the setting passes the test or is hidden. `effect` completes a sentence that begins with the setting. */
-  blame(name: string, test: (value: string) => boolean, effect: string): Hindered | undefined {
+  blame(name: string, test: (value: string) => boolean, effect: string): BlockedError | undefined {
     const shown = this.shown(name, test)
-    if (shown !== undefined) return new Hindered(`${shown} ${effect}`)
+    if (shown !== undefined) return new BlockedError(`${shown} ${effect}`)
     if (!this.areHidden || this.#names?.includes(name) === false) return undefined
-    return new Hindered(`perhaps ${name} ${effect}. To read it, the user needs ${this.lackedRight}`, { isGuess: true })
+    return new BlockedError(`perhaps ${name} ${effect}. To read it, the user needs ${this.missingPermission}`, {
+      isGuess: true,
+    })
   }
 
   #values(wanted: string): readonly string[] {

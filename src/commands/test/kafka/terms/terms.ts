@@ -1,7 +1,7 @@
-import { below, Settings } from "./settings.ts"
+import { below, DescribedConfigs } from "./settings.ts"
 
 /** How the test asks for a topic. */
-export interface TopicForm {
+export interface TopicTemplate {
   /** Set if the server's policy refuses the numbers that the test would choose. */
   readonly partitions?: number
   readonly replicationFactor: number
@@ -11,29 +11,29 @@ export interface TopicForm {
 type Activity = "creation" | "deletion" | "records" | "largeRecords" | "groups" | "transactions"
 
 /** What a cluster allows this user. `learnTerms` fills it in before the first run. */
-export interface Terms {
-  settings: Settings
-  form: TopicForm
+export interface ClusterConstraints {
+  settings: DescribedConfigs
+  form: TopicTemplate
   /** The settings of a new topic that do not suit the test, and that it may not replace. */
-  unsuited: Settings
+  unsuited: DescribedConfigs
   /** In milliseconds. */
   sessionTimeout: number
   transactionTimeout: number
   /** What the test cannot do, each with the setting or the ACL that stands in the way. */
-  readonly bars: { [activity in Activity]?: string | undefined }
+  readonly blockers: { [activity in Activity]?: string | undefined }
   readonly notes: Set<string>
 }
 
 /** Milliseconds after which a member or a transaction expires. No run takes so long. */
 export const usualTimeout = 60_000
 
-export const usualTerms = (brokers: number): Terms => ({
-  settings: new Settings(),
+export const defaultConstraints = (brokers: number): ClusterConstraints => ({
+  settings: new DescribedConfigs(),
   form: { replicationFactor: Math.min(3, brokers), configs: {} },
-  unsuited: new Settings(),
+  unsuited: new DescribedConfigs(),
   sessionTimeout: usualTimeout,
   transactionTimeout: usualTimeout,
-  bars: {},
+  blockers: {},
   notes: new Set(),
 })
 
@@ -49,15 +49,15 @@ const activities: Readonly<Record<string, readonly Activity[]>> = {
 }
 
 /** What keeps any client from using a feature. */
-const barToUsing = ({ bars }: Terms, feature: string): string | undefined =>
-  bars.creation ?? (activities[feature] ?? ["records"]).map((activity) => bars[activity]).find(Boolean)
+const findFeatureBlocker = ({ blockers }: ClusterConstraints, feature: string): string | undefined =>
+  blockers.creation ?? (activities[feature] ?? ["records"]).map((activity) => blockers[activity]).find(Boolean)
 
 /** Each run of the first phase has a topic of its own. The second phase needs only one, so it may leave that. */
-export const barToTesting = (terms: Terms, feature: string): string | undefined =>
-  barToUsing(terms, feature) ?? (feature === "concurrency" ? undefined : terms.bars.deletion)
+export const findTestBlocker = (terms: ClusterConstraints, feature: string): string | undefined =>
+  findFeatureBlocker(terms, feature) ?? (feature === "concurrency" ? undefined : terms.blockers.deletion)
 
-export function barToUsingTogether(terms: Terms, feature: string): string | undefined {
+export function findConcurrentBlocker(terms: ClusterConstraints, feature: string): string | undefined {
   const isOfProducers = ["idempotence", "transactions"].includes(feature)
   const expiry = isOfProducers ? terms.settings.shown("producer.id.expiration.ms", below(30_000)) : undefined
-  return barToUsing(terms, feature) ?? (expiry && `${expiry} lets a broker forget a producer`)
+  return findFeatureBlocker(terms, feature) ?? (expiry && `${expiry} lets a broker forget a producer`)
 }

@@ -1,30 +1,37 @@
-import type { Place } from "../../checker.ts"
-import type { Blame } from "./blames.ts"
-import { type Batch, type Entry, lengthOf, type Mark } from "./facts.ts"
-import { type Cluster, checkLength, entryAt, firmLog, type Partition, replaced } from "./partition.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { KafkaViolation } from "./blames.ts"
+import { type DurableOffset, lengthOf, type ObservedBatch, type ObservedRecord } from "./facts.ts"
+import {
+  checkLength,
+  durableLog,
+  getOrAddEntry,
+  type KafkaCheckerState,
+  newOverwriteViolation,
+  type PartitionHistory,
+} from "./partition.ts"
 
 /** Puts a batch into its log, since it was acknowledged with acks=all. */
 export function acknowledge(
-  cluster: Cluster,
-  partition: Partition,
-  batch: Batch,
+  cluster: KafkaCheckerState,
+  partition: PartitionHistory,
+  batch: ObservedBatch,
   offset: number | undefined,
-  by: Place,
+  by: OperationLines,
 ): void {
   if (batch.durability !== "given") batch.place = by
   batch.durability = "given"
   if (offset === undefined) return
-  const log = firmLog(cluster, partition)
-  const blame = log && contradiction(partition, batch, offset, by)
-  if (log === undefined || blame !== undefined) {
-    if (blame === undefined) checkLength(cluster, partition, offset + batch.values.length, by)
-    else cluster.blames.add(blame)
+  const log = durableLog(cluster, partition)
+  const violation = log && findContradiction(partition, batch, offset, by)
+  if (log === undefined || violation !== undefined) {
+    if (violation === undefined) checkLength(cluster, partition, offset + batch.values.length, by)
+    else cluster.violations.add(violation)
     batch.claimed = offset
     return
   }
   if (batch.entries[0] === undefined) partition.placed += batch.values.length
   for (const [index, value] of batch.values.entries()) {
-    const entry = entryAt(log, offset + index, value, by)
+    const entry = getOrAddEntry(log, offset + index, value, by)
     entry.batch = batch
     entry.index = index
     batch.entries[index] = entry
@@ -32,7 +39,12 @@ export function acknowledge(
 }
 
 /** Why the batch cannot be at this offset of the log. */
-function contradiction(partition: Partition, batch: Batch, offset: number, by: Place): Blame | undefined {
+function findContradiction(
+  partition: PartitionHistory,
+  batch: ObservedBatch,
+  offset: number,
+  by: OperationLines,
+): KafkaViolation | undefined {
   const [first] = batch.entries
   if (first !== undefined && first.offset !== offset && !batch.mayRepeat) {
     const allowed = `offset ${first.offset}`
@@ -47,21 +59,27 @@ function contradiction(partition: Partition, batch: Batch, offset: number, by: P
   for (const [index, value] of batch.values.entries()) {
     const entry = partition.log.entries.get(offset + index)
     if (entry !== undefined && (entry.value !== value || isOfAnother(entry, batch)))
-      return replaced(partition, entry, by, freeOffsets(partition, batch))
+      return newOverwriteViolation(partition, entry, by, describeFreeOffsets(partition, batch))
   }
   const { after } = batch
   return after !== undefined && offset <= after.offset
-    ? tooEarly(partition, batch, after, by, freeOffsets(partition, batch))
+    ? newOrderViolation(partition, batch, after, by, describeFreeOffsets(partition, batch))
     : undefined
 }
 
 /** Batches with the same `sentAt` are one batch that was sent again. */
-const isOfAnother = ({ batch: owner }: Entry, { sentAt }: Batch): boolean =>
+const isOfAnother = ({ batch: owner }: ObservedRecord, { sentAt }: ObservedBatch): boolean =>
   owner !== undefined && owner.sentAt !== sentAt
 
 /** A batch lies before an offset that was known to stay when it was sent. */
-export function tooEarly({ name }: Partition, batch: Batch, after: Mark, by: Place, allowed?: string): Blame {
-  const earlier = (after as Partial<Entry>).batch
+export function newOrderViolation(
+  { name }: PartitionHistory,
+  batch: ObservedBatch,
+  after: DurableOffset,
+  by: OperationLines,
+  allowed?: string,
+): KafkaViolation {
+  const earlier = (after as Partial<ObservedRecord>).batch
   return {
     property: "records-keep-their-order",
     anomaly: earlier?.request.process === batch.request.process ? "nonmonotonic-send" : undefined,
@@ -72,7 +90,10 @@ export function tooEarly({ name }: Partition, batch: Batch, after: Mark, by: Pla
   }
 }
 
-function freeOffsets({ log, sent, refused, placed }: Partition, { values, after }: Batch): string {
+function describeFreeOffsets(
+  { log, sent, refused, placed }: PartitionHistory,
+  { values, after }: ObservedBatch,
+): string {
   const isAlone = sent - refused - placed <= values.length
   return isAlone ? `offset ${lengthOf(log)}` : `a free offset from ${(after?.offset ?? -1) + 1} on`
 }

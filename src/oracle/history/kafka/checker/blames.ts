@@ -1,19 +1,19 @@
-import type { Finding, Place, Surroundings } from "../../checker.ts"
-import { told } from "../../judged-system.ts"
+import type { CheckerContext, ImpossibleResponse, OperationLines } from "../../checker.ts"
+import { reportOperation } from "../../judged-system.ts"
 import { unlessStopped } from "../../read/limits.ts"
-import type { Operation } from "../../read/line.ts"
+import type { HistoryOperation } from "../../read/line.ts"
 import type { HistoryViolation, ToldOperation } from "../../report.ts"
 import type { KafkaEvent } from "../events.ts"
-import { type Anomaly, type PropertyName, properties } from "../properties.ts"
-import { type Focus, textOf } from "../text.ts"
+import { type JepsenAnomaly, type KafkaHistoryProperty, properties } from "../properties.ts"
+import { type RecordFocus, textOf } from "../text.ts"
 import { endOf } from "./facts.ts"
 
 /** A violated property, with the operations that show it. */
-export interface Blame extends Focus {
-  readonly property: PropertyName
-  readonly anomaly?: Anomaly | undefined
+export interface KafkaViolation extends RecordFocus {
+  readonly property: KafkaHistoryProperty
+  readonly anomaly?: JepsenAnomaly | undefined
   /** The operations that cannot all be true. The one that ends last has the impossible response. */
-  readonly matters: readonly (Place | undefined)[]
+  readonly matters: readonly (OperationLines | undefined)[]
   /** What that answer could have been. */
   readonly allowed?: string | undefined
   /** Whether a later response could have made up for it, so that it is impossible only once the history ends. */
@@ -21,68 +21,77 @@ export interface Blame extends Focus {
 }
 
 /** The earliest violation of each kind. */
-export interface Blames {
-  add(blame: Blame): void
-  all(): readonly Blame[]
+export interface KafkaViolations {
+  add(violation: KafkaViolation): void
+  all(): readonly KafkaViolation[]
 }
 
-export function newBlames(): Blames {
-  const earliest = new Map<string, Blame>()
+export function newViolations(): KafkaViolations {
+  const earliest = new Map<string, KafkaViolation>()
   return {
-    add(blame) {
-      const kind = `${blame.property} ${blame.anomaly}`
+    add(violation) {
+      const kind = `${violation.property} ${violation.anomaly}`
       const known = earliest.get(kind)
-      if (known === undefined || inOrder(blame, known) < 0) earliest.set(kind, blame)
+      if (known === undefined || compareViolations(violation, known) < 0) earliest.set(kind, violation)
     },
     all: () => [...earliest.values()],
   }
 }
 
-const lineOf = ({ matters }: Blame): number =>
+const lineOf = ({ matters }: KafkaViolation): number =>
   matters.reduce((line, one) => Math.max(line, one === undefined ? 0 : endOf(one)), 0)
 
 const names = Object.keys(properties)
 
 /** Of two violations by one response, a record that nobody sent comes first: it explains the other. */
-const rankOf = ({ property, matters }: Blame): number =>
+const rankOf = ({ property, matters }: KafkaViolation): number =>
   property === "consumers-read-what-was-sent" && matters.length === 1 ? -1 : names.indexOf(property)
 
-const inOrder = (a: Blame, b: Blame): number =>
+const compareViolations = (a: KafkaViolation, b: KafkaViolation): number =>
   Number(a.isAtEnd === true) - Number(b.isAtEnd === true) || lineOf(a) - lineOf(b) || rankOf(a) - rankOf(b)
 
 /** The violations in the order of their lines. All their operations are read again in one pass, if there is time. */
-export function findingsOf(blames: Blames, { operationsAt }: Surroundings<KafkaEvent>): readonly Finding[] {
-  const sorted = blames.all().toSorted(inOrder)
+export function createFindings(
+  violations: KafkaViolations,
+  { operationsAt }: CheckerContext<KafkaEvent>,
+): readonly ImpossibleResponse[] {
+  const sorted = violations.all().toSorted(compareViolations)
   const places = sorted.flatMap(placesOf)
-  let operations: readonly Operation<KafkaEvent>[] | undefined
-  const operationAt = (place: Place): Operation<KafkaEvent> | undefined => {
+  let operations: readonly HistoryOperation<KafkaEvent>[] | undefined
+  const operationAt = (place: OperationLines): HistoryOperation<KafkaEvent> | undefined => {
     operations ??= unlessStopped(() => operationsAt(places)) ?? []
     return operations[places.indexOf(place)]
   }
-  return sorted.map((blame) => ({ line: lineOf(blame), explain: () => violationOf(blame, operationAt) }))
+  return sorted.map((violation) => ({
+    line: lineOf(violation),
+    explain: () => explainViolation(violation, operationAt),
+  }))
 }
 
 /** Each operation once, in the order of the requests. */
-const placesOf = ({ matters }: Blame): readonly Place[] =>
+const placesOf = ({ matters }: KafkaViolation): readonly OperationLines[] =>
   [...new Map(matters.flatMap((one) => (one === undefined ? [] : [[one[0], one] as const]))).values()].sort(
     (a, b) => a[0] - b[0],
   )
 
-function violationOf(blame: Blame, operationAt: (place: Place) => Operation<KafkaEvent> | undefined): HistoryViolation {
-  const { part, property, anomaly, allowed } = blame
-  function toldAt(place: Place): ToldOperation {
+function explainViolation(
+  violation: KafkaViolation,
+  operationAt: (place: OperationLines) => HistoryOperation<KafkaEvent> | undefined,
+): HistoryViolation {
+  const { part, property, anomaly, allowed } = violation
+  function reportAt(place: OperationLines): ToldOperation {
     const operation = operationAt(place)
-    if (operation !== undefined) return told({ textOf: (one) => textOf(one, blame) }, operation)
+    if (operation !== undefined) return reportOperation({ textOf: (one) => textOf(one, violation) }, operation)
     return { lines: [...new Set([place[0], endOf(place)])], process: "?", request: "?", answer: "?" }
   }
-  const places = placesOf(blame)
+  const places = placesOf(violation)
   return {
-    line: lineOf(blame),
+    line: lineOf(violation),
     part,
-    operation: toldAt(places.reduce((last, one) => (endOf(one) > endOf(last) ? one : last))),
+    operation: reportAt(places.reduce((last, one) => (endOf(one) > endOf(last) ? one : last))),
     allowed: allowed === undefined ? [] : [allowed],
     promise: { name: property, says: properties[property] },
     ...(anomaly && { anomaly }),
-    matters: places.map(toldAt),
+    matters: places.map(reportAt),
   }
 }

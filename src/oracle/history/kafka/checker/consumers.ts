@@ -1,15 +1,15 @@
 import { cached } from "../../../../support/collections.ts"
-import type { Place } from "../../checker.ts"
-import type { Line } from "../../read/line.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { HistoryLine } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
-import type { Position, Read, Transaction } from "./facts.ts"
-import { type Cluster, firmLog, type Partition, partitionOf } from "./partition.ts"
-import { shown } from "./reads.ts"
+import type { ObservedRead, ObservedTransaction, ReaderPosition } from "./facts.ts"
+import { durableLog, type KafkaCheckerState, type PartitionHistory, partitionOf } from "./partition.ts"
+import { recordRead } from "./reads.ts"
 
 /** The event by which a group gave a partition. */
-interface Given {
+interface AssignmentEvent {
   readonly group: string | undefined
-  readonly by: Place
+  readonly by: OperationLines
   /** The line at which some member first heard of this generation, or of a later one. Its coordinator has all earlier commits. */
   readonly formedAt: number
   /** The position of a consumer that had the partition already. */
@@ -17,36 +17,36 @@ interface Given {
 }
 
 /** A partition that a consumer has. */
-interface Held {
-  position: Position | undefined
+interface HeldPartition {
+  position: ReaderPosition | undefined
   /** Until the consumer has a position. */
-  given: Given | undefined
+  given: AssignmentEvent | undefined
   readonly group?: string | undefined
 }
 
-interface Idle extends Read {
+interface Idle extends ObservedRead {
   /** The poll succeeded, and its recorder goes on until nothing more comes. */
   readonly isSure: boolean
 }
 
 /** A consumer that ends the history with a final poll that brings nothing. */
-export interface Stop extends Idle, Pick<Held, "position" | "given" | "group"> {
+export interface ConsumerStop extends Idle, Pick<HeldPartition, "position" | "given" | "group"> {
   readonly partition: string
 }
 
 interface Consumer {
   /** Whether a group may move its partitions at any time. Then it holds only those that an event gave it. */
   isInGroup: boolean
-  held: Map<string, Held>
+  held: Map<string, HeldPartition>
   /** Its last poll, if that was a final one which brought nothing, and it has got no partition or position since. */
   idle?: Idle | undefined
 }
 
 /** The first records that a consumer gets of a partition, without a seek before. */
-export interface Start extends Read {
-  readonly partition: Partition
+export interface ConsumerStart extends ObservedRead {
+  readonly partition: PartitionHistory
   readonly offset: number
-  readonly given: Held["given"]
+  readonly given: HeldPartition["given"]
   /** No consumer can have committed more than this, since none had come further. Unknown where lines may be late. */
   readonly reached: number | undefined
   /** Its group had an offset, so `reset` does not matter. */
@@ -55,19 +55,19 @@ export interface Start extends Read {
 
 /** One of the last polls, with what its consumer held when it was sent. */
 export interface LastPoll {
-  readonly by: Place
+  readonly by: OperationLines
   readonly positions: readonly (readonly [partition: string, next: number | undefined])[]
 }
 
 /** Follows the positions of consumers. */
-export function newConsumers(cluster: Cluster) {
+export function newConsumerTracker(cluster: KafkaCheckerState) {
   const consumers = new Map<string, Consumer>()
   const generations = new Map<string | undefined, { readonly generation: number; readonly line: number }[]>()
-  const closed: Stop[] = []
-  const starts: Start[] = []
+  const closed: ConsumerStop[] = []
+  const starts: ConsumerStart[] = []
   /** By the line of the request: the last polls that have brought nothing, and the transactions that polls precede. */
-  const fruitless = new Map<number, LastPoll>()
-  const preceded = new Map<number, Transaction>()
+  const emptyPolls = new Map<number, LastPoll>()
+  const preceded = new Map<number, ObservedTransaction>()
 
   /** By partition and group: the offset after the last record that a member has got. */
   const progress = new Map<string, number>()
@@ -76,7 +76,7 @@ export function newConsumers(cluster: Cluster) {
     return cached(consumers, process, () => ({ isInGroup: false, held: new Map() }))
   }
 
-  const stopsOf = ({ held, idle }: Consumer): readonly Stop[] =>
+  const stopsOf = ({ held, idle }: Consumer): readonly ConsumerStop[] =>
     idle === undefined ? [] : [...held].map(([partition, one]) => ({ ...one, ...idle, partition }))
 
   function formedAt(group: string | undefined, generation: number | undefined, line: number): number {
@@ -86,7 +86,7 @@ export function newConsumers(cluster: Cluster) {
     return rises[rises.findLastIndex((one) => one.generation < generation) + 1]?.line ?? line
   }
 
-  function heldBy({ isInGroup, held }: Consumer, name: string): Held | undefined {
+  function heldBy({ isInGroup, held }: Consumer, name: string): HeldPartition | undefined {
     if (!isInGroup && !held.has(name)) held.set(name, { position: undefined, given: undefined })
     return held.get(name)
   }
@@ -104,15 +104,15 @@ export function newConsumers(cluster: Cluster) {
     for (const name of held.keys()) held.set(name, { position: undefined, given: undefined })
   }
 
-  function polledIn(
+  function recordPolled(
     name: string,
-    held: Held | undefined,
+    held: HeldPartition | undefined,
     records: readonly ShownRecord[],
-    read: Read,
+    read: ObservedRead,
     { moves, isPrompt }: { readonly moves: boolean; readonly isPrompt: boolean },
   ) {
     const partition = partitionOf(cluster, name)
-    const log = firmLog(cluster, partition)
+    const log = durableLog(cluster, partition)
     const position = log && held?.position
     const [offset] = records[0] as ShownRecord
     const [last] = records.at(-1) as ShownRecord
@@ -127,7 +127,7 @@ export function newConsumers(cluster: Cluster) {
     if (position !== undefined && offset < position.next) {
       const matters = [position.by, read.by]
       const allowed = `records from offset ${position.next} on`
-      cluster.blames.add({
+      cluster.violations.add({
         property: "polls-go-forward",
         anomaly: "nonmonotonic-poll",
         part: name,
@@ -137,14 +137,14 @@ export function newConsumers(cluster: Cluster) {
       })
     }
     if (held !== undefined && moves) held.position = log && { next: last + 1, by: read.by, after: "poll" }
-    return shown(cluster, partition, log, records, read, position)
+    return recordRead(cluster, partition, log, records, read, position)
   }
 
   return {
     starts,
-    lastPolls: (): readonly LastPoll[] => [...fruitless.values()],
-    stops: (): readonly Stop[] => [...closed, ...[...consumers.values()].flatMap(stopsOf)],
-    progressOf: ({ partition, group }: Stop): number => progress.get(`${partition} ${group}`) ?? 0,
+    lastPolls: (): readonly LastPoll[] => [...emptyPolls.values()],
+    stops: (): readonly ConsumerStop[] => [...closed, ...[...consumers.values()].flatMap(stopsOf)],
+    progressOf: ({ partition, group }: ConsumerStop): number => progress.get(`${partition} ${group}`) ?? 0,
 
     subscribes: ({ process }: KafkaEvent): void => joins(consumerOf(process)),
     assigned({ process, partitions = [] }: KafkaEvent, { type }: KafkaEvent): void {
@@ -152,7 +152,7 @@ export function newConsumers(cluster: Cluster) {
       const consumer = consumerOf(process)
       consumer.idle = undefined
       const { held, isInGroup } = consumer
-      const kept = (name: string): Held => ({
+      const kept = (name: string): HeldPartition => ({
         position: isInGroup ? undefined : held.get(name)?.position,
         given: undefined,
       })
@@ -160,7 +160,7 @@ export function newConsumers(cluster: Cluster) {
       consumer.isInGroup = isInGroup && type === "info"
       if (consumer.isInGroup) consumer.held.clear()
     },
-    notified({ number, event: { process, f, group, generation, partitions = [] } }: Line<KafkaEvent>): void {
+    notified({ number, event: { process, f, group, generation, partitions = [] } }: HistoryLine<KafkaEvent>): void {
       const consumer = consumerOf(process)
       if (f === "assigned") joins(consumer)
       // A consumer that closes gives up its partitions, but must still have read them to the end.
@@ -180,7 +180,7 @@ export function newConsumers(cluster: Cluster) {
           })
         else consumer.held.delete(name)
     },
-    sought({ process, partition: name, offset, at }: KafkaEvent, { type }: KafkaEvent, by: Place): void {
+    onSeek({ process, partition: name, offset, at }: KafkaEvent, { type }: KafkaEvent, by: OperationLines): void {
       if (type === "fail") return
       const partition = partitionOf(cluster, name as string)
       const next = offset ?? (at === "earliest" ? 0 : undefined)
@@ -192,21 +192,21 @@ export function newConsumers(cluster: Cluster) {
       held.given = undefined
       consumerOf(process).idle = undefined
     },
-    polls({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {
+    polls({ number, event }: HistoryLine<KafkaEvent>, transaction: ObservedTransaction | undefined): void {
       if (event.beforeCommit === true && transaction !== undefined) preceded.set(number, transaction)
       if (event.final !== true) return
       const positions = [...consumerOf(event.process).held].map(([name, one]) => [name, one.position?.next] as const)
-      fruitless.set(number, { by: [number], positions })
+      emptyPolls.set(number, { by: [number], positions })
     },
     polled(
       { process, beforeCommit, isolation = cluster.settings.isolation }: KafkaEvent,
       { type, polled }: KafkaEvent,
-      by: Place,
+      by: OperationLines,
     ): void {
       const consumer = consumerOf(process)
       const all = Object.entries(polled ?? {}).filter(([, records]) => records.length > 0)
       for (const [name, records] of all) {
-        const entries = polledIn(
+        const entries = recordPolled(
           name,
           heldBy(consumer, name),
           records,
@@ -217,10 +217,10 @@ export function newConsumers(cluster: Cluster) {
       }
       if (polled === undefined && type === "ok") cluster.notes.count("withoutRecords")
       if (polled === undefined && type !== "fail") losePositions(consumer)
-      const last = fruitless.get(by[0])
-      if (all.length > 0 || (type === "ok" && polled === undefined)) fruitless.delete(by[0])
-      else if (last !== undefined) fruitless.set(by[0], { ...last, by })
-      consumer.idle = fruitless.has(by[0])
+      const last = emptyPolls.get(by[0])
+      if (all.length > 0 || (type === "ok" && polled === undefined)) emptyPolls.delete(by[0])
+      else if (last !== undefined) emptyPolls.set(by[0], { ...last, by })
+      consumer.idle = emptyPolls.has(by[0])
         ? { by, isolation, isPoll: true, isSure: type === "ok" && beforeCommit !== true }
         : undefined
       preceded.delete(by[0])
@@ -228,4 +228,4 @@ export function newConsumers(cluster: Cluster) {
   }
 }
 
-export type Consumers = ReturnType<typeof newConsumers>
+export type ConsumerTracker = ReturnType<typeof newConsumerTracker>

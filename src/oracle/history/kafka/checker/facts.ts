@@ -1,22 +1,22 @@
-import type { Place } from "../../checker.ts"
+import type { OperationLines } from "../../checker.ts"
 import type { KafkaEvent } from "../events.ts"
 
 /** Undefined where it was not recorded. */
-export type Isolation = KafkaEvent["isolation"]
+export type RecordedIsolation = KafkaEvent["isolation"]
 
 /** The line at which an operation ends. */
-export const endOf = (place: Place): number => place[1] ?? place[0]
+export const endOf = (place: OperationLines): number => place[1] ?? place[0]
 
 /** The records of one request, and of all requests that send them again. */
-export interface Batch {
+export interface ObservedBatch {
   readonly request: { readonly [Key in "process" | "producer" | "sequence" | "input"]: KafkaEvent[Key] }
   readonly values: readonly string[]
   readonly sentAt: number
   /** The highest offset that was known to stay when it was sent. */
-  readonly after: Mark | undefined
-  readonly transaction: Transaction | undefined
+  readonly after: DurableOffset | undefined
+  readonly transaction: ObservedTransaction | undefined
   /** The request whose answer says most. */
-  place: Place
+  place: OperationLines
   /** How many requests have sent it, and how many of them were certainly refused. */
   requests: number
   refusals: number
@@ -34,105 +34,105 @@ export interface Batch {
   /** The offset that a response gave it, if that leaves open whether it stays. */
   claimed: number | undefined
   /** By index, the entry of each record whose offset is known. */
-  readonly entries: (Entry | undefined)[]
+  readonly entries: (ObservedRecord | undefined)[]
 }
 
 /** Kafka writes -1 for the numbers of a producer that has none. */
 export const isIdempotent = ({ producer, sequence = -1 }: Pick<KafkaEvent, "producer" | "sequence">): boolean =>
   producer !== undefined && producer.id !== "-1" && sequence >= 0
 
-export const isRefused = ({ requests, refusals }: Batch): boolean => refusals === requests
+export const isRefused = ({ requests, refusals }: ObservedBatch): boolean => refusals === requests
 
 /** Whether a batch can lie only at the offset that it was given. One that was lost and sent again may lie elsewhere. */
-export const isPinned = (batch: Batch): batch is Batch & { readonly claimed: number } =>
+export const isPinned = (batch: ObservedBatch): batch is ObservedBatch & { readonly claimed: number } =>
   batch.claimed !== undefined && batch.requests === 1 && !batch.mayRepeat
 
 /** An offset that a response has shown to exist for good. */
-export interface Mark {
+export interface DurableOffset {
   readonly offset: number
-  readonly by: Place
+  readonly by: OperationLines
 }
 
 /** A record at its offset. */
-export interface Entry extends Mark {
+export interface ObservedRecord extends DurableOffset {
   readonly value: string
   /** The batch that it comes from, and its place in that. Unknown where several unanswered requests have this value. */
-  batch: Batch | undefined
+  batch: ObservedBatch | undefined
   index: number
   /** The first read that showed it, and the first with read_committed. */
-  read: Place | undefined
-  committedRead: Place | undefined
+  read: OperationLines | undefined
+  committedRead: OperationLines | undefined
   /** Its leader epoch, and the read that reproduced it. */
-  epoch: { readonly epoch: number; readonly by: Place } | undefined
+  epoch: { readonly epoch: number; readonly by: OperationLines } | undefined
 }
 
 /** Offsets that a reader has passed over: from `from` up to the record at `to`. */
-export interface Skip {
+export interface SkippedRange {
   readonly from: number
   readonly to: number
-  readonly read: Read
+  readonly read: ObservedRead
   /** For a skip at the start of a poll: the operation that left the consumer at `from`. */
-  readonly position: Position | undefined
+  readonly position: ReaderPosition | undefined
 }
 
 /** A response to a fetch or a poll. */
-export interface Read {
-  readonly by: Place
-  readonly isolation: Isolation
+export interface ObservedRead {
+  readonly by: OperationLines
+  readonly isolation: RecordedIsolation
   readonly isPoll: boolean
 }
 
 /** Where a reader continues. */
-export interface Position {
+export interface ReaderPosition {
   readonly next: number
-  readonly by: Place
+  readonly by: OperationLines
   /** `earliest` is a seek to the start, which may lie beyond offset 0. */
   readonly after: "fetch" | "poll" | "seek" | "earliest"
 }
 
 /** A read to the end of a log, after every fault. */
-export interface FinalRead extends Read {
+export interface ObservedFinalRead extends ObservedRead {
   readonly end: number
 }
 
 /** The records of a partition that stay. It is left as it is once somebody asks to delete the topic. */
-export interface Log {
-  readonly entries: Map<number, Entry>
+export interface ObservedLog {
+  readonly entries: Map<number, ObservedRecord>
   /** Each time that the log was seen to grow. */
-  readonly marks: Mark[]
-  readonly skips: Skip[]
-  readonly finals: FinalRead[]
+  readonly marks: DurableOffset[]
+  readonly skips: SkippedRange[]
+  readonly finals: ObservedFinalRead[]
 }
 
-export interface Transaction {
+export interface ObservedTransaction {
   /** The `init-producer` of its instance. */
-  readonly instance: Instance | undefined
-  readonly begin: Place
-  readonly batches: Batch[]
+  readonly instance: ObservedProducerInstance | undefined
+  readonly begin: OperationLines
+  readonly batches: ObservedBatch[]
   /** What it read before its commit, where the lines do not show that. */
-  readonly reads: { readonly part: string; readonly by: Place; readonly entries: readonly Entry[] }[]
+  readonly reads: { readonly part: string; readonly by: OperationLines; readonly entries: readonly ObservedRecord[] }[]
   /** An acknowledged request that wrote something in it. */
-  written: Place | undefined
+  written: OperationLines | undefined
   /** Its first commit, and a later instance that was initialised before that. */
-  commit: Place | undefined
-  successor: Instance | undefined
+  commit: OperationLines | undefined
+  successor: ObservedProducerInstance | undefined
   /** A read_committed read of one of its records. */
-  shown: Place | undefined
+  shown: OperationLines | undefined
   /** The commit or abort that succeeded, or the read that shows that it is committed. */
-  outcome: { readonly is: "committed" | "aborted" | "visible"; readonly by: Place } | undefined
+  outcome: { readonly is: "committed" | "aborted" | "visible"; readonly by: OperationLines } | undefined
 }
 
-export interface Instance {
+export interface ObservedProducerInstance {
   readonly id: string
-  readonly by: Place
+  readonly by: OperationLines
 }
 
-export const isAborted = ({ outcome, commit }: Transaction): boolean =>
+export const isAborted = ({ outcome, commit }: ObservedTransaction): boolean =>
   outcome?.is === "aborted" || commit === undefined
 
 /** What is written outside a transaction is committed at once. */
-export const isCommitted = (transaction: Transaction | undefined): boolean =>
+export const isCommitted = (transaction: ObservedTransaction | undefined): boolean =>
   transaction === undefined || (transaction.outcome !== undefined && !isAborted(transaction))
 
 /** The offset after the last one that the log was seen to hold. */
-export const lengthOf = ({ marks }: Pick<Log, "marks">): number => (marks.at(-1)?.offset ?? -1) + 1
+export const lengthOf = ({ marks }: Pick<ObservedLog, "marks">): number => (marks.at(-1)?.offset ?? -1) + 1

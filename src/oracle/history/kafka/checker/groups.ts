@@ -1,59 +1,64 @@
 import { cached } from "../../../../support/collections.ts"
-import type { Place } from "../../checker.ts"
-import type { Line } from "../../read/line.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { HistoryLine } from "../../read/line.ts"
 import type { KafkaEvent } from "../events.ts"
-import type { Transaction } from "./facts.ts"
-import { type Cluster, type Partition, partitionOf } from "./partition.ts"
+import type { ObservedTransaction } from "./facts.ts"
+import { type KafkaCheckerState, type PartitionHistory, partitionOf } from "./partition.ts"
 
 /** A request to store the offset of a group. An error does not say that it was not stored. */
-export interface Commit {
+export interface ObservedCommit {
   readonly offset: number
-  readonly transaction: Transaction | undefined
-  by: Place
+  readonly transaction: ObservedTransaction | undefined
+  by: OperationLines
   isAcknowledged: boolean
 }
 
 /** A response to `committed`. The offset is -1 where there is none. */
-export interface Told {
+export interface FetchedGroupOffset {
   readonly offset: number
-  readonly by: Place
+  readonly by: OperationLines
   readonly isFinal: boolean
 }
 
 /** What one group has stored for one partition. */
-export interface Offsets {
+export interface ObservedGroupOffsets {
   readonly group: string
-  readonly partition: Partition
-  readonly commits: Commit[]
-  readonly told: Told[]
+  readonly partition: PartitionHistory
+  readonly commits: ObservedCommit[]
+  readonly fetched: FetchedGroupOffset[]
 }
 
 /** Follows the offsets of groups, and the partitions that they give to their members. */
-export function newGroups(cluster: Cluster) {
-  const offsets = new Map<string, Offsets>()
-  const waiting = new Map<number, Commit>()
+export function newGroupTracker(cluster: KafkaCheckerState) {
+  const offsets = new Map<string, ObservedGroupOffsets>()
+  const waiting = new Map<number, ObservedCommit>()
   /** By partition, generation and group. */
-  const owners = new Map<string, { readonly member: string; readonly by: Place }>()
+  const owners = new Map<string, { readonly member: string; readonly by: OperationLines }>()
 
-  function offsetsOf({ group = "", partition = "" }: KafkaEvent): Offsets {
+  function offsetsOf({ group = "", partition = "" }: KafkaEvent): ObservedGroupOffsets {
     return cached(offsets, `${partition} ${group}`, () => ({
       group,
       partition: partitionOf(cluster, partition),
       commits: [],
-      told: [],
+      fetched: [],
     }))
   }
 
   return {
-    all: (): readonly Offsets[] => [...offsets.values()],
-    commits({ number, event }: Line<KafkaEvent>, transaction: Transaction | undefined): void {
+    all: (): readonly ObservedGroupOffsets[] => [...offsets.values()],
+    commits({ number, event }: HistoryLine<KafkaEvent>, transaction: ObservedTransaction | undefined): void {
       const { commits } = offsetsOf(event)
-      const commit: Commit = { offset: event.offset as number, transaction, by: [number], isAcknowledged: false }
+      const commit: ObservedCommit = {
+        offset: event.offset as number,
+        transaction,
+        by: [number],
+        isAcknowledged: false,
+      }
       commits.push(commit)
       // Without its transaction, nobody knows whether an offset takes effect.
       if (event.f === "commit-offsets" || transaction !== undefined) waiting.set(number, commit)
     },
-    hasCommitted({ type }: KafkaEvent, by: Place): void {
+    onCommitResponse({ type }: KafkaEvent, by: OperationLines): void {
       const commit = waiting.get(by[0])
       if (commit === undefined) return
       waiting.delete(by[0])
@@ -61,10 +66,13 @@ export function newGroups(cluster: Cluster) {
       commit.isAcknowledged = type === "ok"
       if (commit.isAcknowledged && commit.transaction !== undefined) commit.transaction.written ??= by
     },
-    isTold(request: KafkaEvent, { offset }: KafkaEvent, by: Place): void {
-      if (offset !== undefined) offsetsOf(request).told.push({ offset, by, isFinal: request.final === true })
+    onOffsetFetch(request: KafkaEvent, { offset }: KafkaEvent, by: OperationLines): void {
+      if (offset !== undefined) offsetsOf(request).fetched.push({ offset, by, isFinal: request.final === true })
     },
-    gives({ number, event: { process, group, generation, instance, partitions = [] } }: Line<KafkaEvent>): void {
+    onAssignment({
+      number,
+      event: { process, group, generation, instance, partitions = [] },
+    }: HistoryLine<KafkaEvent>): void {
       if (group === undefined || generation === undefined || generation < 0) return
       // A static member that restarts takes its own place in the same generation.
       const member = instance === undefined ? `process ${process}` : `instance ${instance}`
@@ -73,7 +81,7 @@ export function newGroups(cluster: Cluster) {
         const owner = owners.get(key) ?? { member, by: [number] }
         owners.set(key, owner)
         if (owner.member !== member)
-          cluster.blames.add({ property: "one-owner-per-generation", part, matters: [owner.by, [number]] })
+          cluster.violations.add({ property: "one-owner-per-generation", part, matters: [owner.by, [number]] })
       }
     },
   }

@@ -1,10 +1,10 @@
-import type { Place } from "../../checker.ts"
+import type { OperationLines } from "../../checker.ts"
 import type { KafkaEvent } from "../events.ts"
-import { type Cluster, partitionOf } from "./partition.ts"
+import { type KafkaCheckerState, partitionOf } from "./partition.ts"
 
 /** Takes the responses to `metadata`. No two may name different leaders for one epoch. */
-export function newLeaders(cluster: Cluster): (answer: KafkaEvent, by: Place) => void {
-  const named = new Map<string, { readonly leader: number; readonly by: Place }>()
+export function newLeaderTracker(cluster: KafkaCheckerState): (response: KafkaEvent, by: OperationLines) => void {
+  const named = new Map<string, { readonly leader: number; readonly by: OperationLines }>()
   return ({ topics = [] }, by) => {
     for (const { name, partitions } of topics)
       for (const { partition: index, leader = -1, epoch = -1 } of partitions) {
@@ -15,7 +15,7 @@ export function newLeaders(cluster: Cluster): (answer: KafkaEvent, by: Place) =>
         if (known === undefined) named.set(`${part} ${epoch}`, { leader, by })
         else if (known.leader !== leader) {
           const allowed = `leader ${known.leader} in epoch ${epoch}`
-          cluster.blames.add({ property: "one-leader-per-epoch", part, matters: [known.by, by], allowed })
+          cluster.violations.add({ property: "one-leader-per-epoch", part, matters: [known.by, by], allowed })
         }
       }
   }

@@ -86,7 +86,7 @@ const kinds = {
 } as const
 
 /** Gathers what a verdict does not cover. */
-export interface Notes {
+export interface CoverageNotes {
   count(kind: keyof typeof kinds, times?: number): void
   add(leftOut: LeftOut): void
   unknownError(error: string): void
@@ -97,11 +97,11 @@ export interface Notes {
 }
 
 /** Here the history does not fit together. */
-const doubts: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
+const undecidedKinds: readonly (keyof typeof kinds)[] = ["withoutBegin", "unmatchedEnds"]
 
 const errorsMost = 5
 
-export function newNotes(): Notes {
+export function newNotes(): CoverageNotes {
   const counts = new Map<keyof typeof kinds, number>()
   const others: LeftOut[] = []
   const finals = new Set<string>()
@@ -129,7 +129,7 @@ export function newNotes(): Notes {
       ...others,
       ...[...counts].map(([kind, times]) => {
         const [one, many, why] = kinds[kind]
-        return { what: formatCount(times, one, many), why, ...(doubts.includes(kind) && { isDoubt: true }) }
+        return { what: formatCount(times, one, many), why, ...(undecidedKinds.includes(kind) && { isDoubt: true }) }
       }),
     ],
   }

@@ -1,37 +1,41 @@
 import { cached } from "../../../../support/collections.ts"
-import type { Place } from "../../checker.ts"
+import type { OperationLines } from "../../checker.ts"
 import type { KafkaSettings } from "../settings.ts"
-import type { Blame, Blames } from "./blames.ts"
-import type { Batch, Entry, Log, Mark } from "./facts.ts"
-import type { Notes } from "./notes.ts"
+import type { KafkaViolation, KafkaViolations } from "./blames.ts"
+import type { DurableOffset, ObservedBatch, ObservedLog, ObservedRecord } from "./facts.ts"
+import type { CoverageNotes } from "./notes.ts"
 
 /** What all parts of the checker share. */
-export interface Cluster {
+export interface KafkaCheckerState {
   readonly settings: KafkaSettings
-  readonly blames: Blames
-  readonly notes: Notes
-  readonly partitions: Map<string, Partition>
+  readonly violations: KafkaViolations
+  readonly notes: CoverageNotes
+  readonly partitions: Map<string, PartitionHistory>
   /** By topic: the requests to delete it that were not refused. */
-  readonly deletions: Map<string, Place[]>
+  readonly deletions: Map<string, OperationLines[]>
 }
 
 /** What the history says of one partition. */
-export interface Partition {
+export interface PartitionHistory {
   readonly name: string
-  readonly batches: Batch[]
+  readonly batches: ObservedBatch[]
   /** How many records were sent, and how many of them were refused or acknowledged at an offset. */
   sent: number
   refused: number
   placed: number
-  readonly log: Log
-  readonly deletions: readonly Place[]
+  readonly log: ObservedLog
+  readonly deletions: readonly OperationLines[]
   /** Whether a response came after a request to delete the topic, and the final reads among those answers. */
-  isDoubtful: boolean
-  readonly lateFinals: { readonly from: number; readonly by: Place; readonly entries: readonly Entry[] }[]
+  mayBeDeleted: boolean
+  readonly lateFinals: {
+    readonly from: number
+    readonly by: OperationLines
+    readonly entries: readonly ObservedRecord[]
+  }[]
   /** Records that were read and are in no log: they need not stay, or contradict it. */
-  readonly strays: Map<string, Entry>
+  readonly strays: Map<string, ObservedRecord>
   /** The first response that is impossible if each offset has a record. */
-  gap: Blame | undefined
+  gap: KafkaViolation | undefined
   /** How many reads with records do not name their isolation level. */
   withoutIsolation: number
   hasUncommittedReads: boolean
@@ -40,13 +44,13 @@ export interface Partition {
   /** Consumers may have been sent past the records below this offset, by a seek or by a poll that was lost. */
   jumpedTo: number
   /** The highest offset that a poll has shown. */
-  polledTo: Mark | undefined
+  polledTo: DurableOffset | undefined
 }
 
-export function partitionOf(cluster: Cluster, name: string): Partition {
+export function partitionOf(cluster: KafkaCheckerState, name: string): PartitionHistory {
   const known = cluster.partitions.get(name)
   if (known !== undefined) return known
-  const partition: Partition = {
+  const partition: PartitionHistory = {
     name,
     batches: [],
     sent: 0,
@@ -54,7 +58,7 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
     placed: 0,
     log: { entries: new Map(), marks: [], skips: [], finals: [] },
     deletions: deletionsOf(cluster, name.replace(/-\d+$/, "")),
-    isDoubtful: false,
+    mayBeDeleted: false,
     lateFinals: [],
     strays: new Map(),
     gap: undefined,
@@ -68,23 +72,28 @@ export function partitionOf(cluster: Cluster, name: string): Partition {
   return partition
 }
 
-export function deletionsOf({ deletions }: Cluster, topic: string): Place[] {
+export function deletionsOf({ deletions }: KafkaCheckerState, topic: string): OperationLines[] {
   return cached(deletions, topic, () => [])
 }
 
-export function deletionIsAnswered(cluster: Cluster, topic: string, by: Place, isRefused: boolean): void {
+export function onDeletionResponse(
+  cluster: KafkaCheckerState,
+  topic: string,
+  by: OperationLines,
+  isRefused: boolean,
+): void {
   const deletions = deletionsOf(cluster, topic)
   const at = deletions.findLastIndex(([number]) => number === by[0])
   deletions.splice(at, 1, ...(isRefused ? [] : [by]))
 }
 
 /** The log in which what a response shows must stay. There is none with unclean elections, or if the topic may have been deleted. */
-export function firmLog({ settings }: Cluster, partition: Partition): Log | undefined {
-  partition.isDoubtful ||= partition.deletions.length > 0
-  return settings.uncleanElection || partition.isDoubtful ? undefined : partition.log
+export function durableLog({ settings }: KafkaCheckerState, partition: PartitionHistory): ObservedLog | undefined {
+  partition.mayBeDeleted ||= partition.deletions.length > 0
+  return settings.uncleanElection || partition.mayBeDeleted ? undefined : partition.log
 }
 
-export const newEntry = (offset: number, value: string, by: Place): Entry => ({
+export const newEntry = (offset: number, value: string, by: OperationLines): ObservedRecord => ({
   offset,
   value,
   by,
@@ -96,7 +105,12 @@ export const newEntry = (offset: number, value: string, by: Place): Entry => ({
 })
 
 /** The entry of a record that stays. The offset must be free or have this value. */
-export function entryAt({ entries, marks }: Log, offset: number, value: string, by: Place): Entry {
+export function getOrAddEntry(
+  { entries, marks }: ObservedLog,
+  offset: number,
+  value: string,
+  by: OperationLines,
+): ObservedRecord {
   const known = entries.get(offset)
   if (known !== undefined) return known
   const entry = newEntry(offset, value, by)
@@ -106,12 +120,19 @@ export function entryAt({ entries, marks }: Log, offset: number, value: string, 
 }
 
 /** The property that keeps a record in its log. */
-export const keptBy = ({ batch }: Entry): "acknowledged-records-survive" | "consumers-read-what-stays" =>
+export const durabilityProperty = ({
+  batch,
+}: ObservedRecord): "acknowledged-records-survive" | "consumers-read-what-stays" =>
   batch?.durability === undefined ? "consumers-read-what-stays" : "acknowledged-records-survive"
 
 /** Another record is shown at the offset of an entry. */
-export const replaced = ({ name }: Partition, entry: Entry, by: Place, allowed?: string): Blame => ({
-  property: keptBy(entry),
+export const newOverwriteViolation = (
+  { name }: PartitionHistory,
+  entry: ObservedRecord,
+  by: OperationLines,
+  allowed?: string,
+): KafkaViolation => ({
+  property: durabilityProperty(entry),
   anomaly: "inconsistent-offsets",
   part: name,
   offset: entry.offset,
@@ -120,7 +141,12 @@ export const replaced = ({ name }: Partition, entry: Entry, by: Place, allowed?:
 })
 
 /** No log is longer than the number of records that were sent, also if its end may be lost. */
-export function checkLength({ settings }: Cluster, partition: Partition, length: number, by: Place): void {
+export function checkLength(
+  { settings }: KafkaCheckerState,
+  partition: PartitionHistory,
+  length: number,
+  by: OperationLines,
+): void {
   if (
     length > partition.sent - partition.refused &&
     !settings.otherProducers &&

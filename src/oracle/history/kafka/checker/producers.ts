@@ -1,29 +1,34 @@
-import type { Place } from "../../checker.ts"
-import type { Line } from "../../read/line.ts"
-import { fateOf } from "../answers.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { HistoryLine } from "../../read/line.ts"
+import { classifyWrite } from "../answers.ts"
 import { type KafkaEvent, valuesOf } from "../events.ts"
 import { acknowledge } from "./acknowledgements.ts"
-import { type Batch, isIdempotent, isRefused, type Transaction } from "./facts.ts"
-import { type Cluster, checkLength, type Partition, partitionOf } from "./partition.ts"
+import { isIdempotent, isRefused, type ObservedBatch, type ObservedTransaction } from "./facts.ts"
+import { checkLength, type KafkaCheckerState, type PartitionHistory, partitionOf } from "./partition.ts"
 
 /** Follows what producers send, and what they are answered. */
-export interface Producers {
-  sends(request: Line<KafkaEvent>, transaction: Transaction | undefined): void
-  isAnswered(answer: Line<KafkaEvent>, by: Place): void
+export interface ProducerTracker {
+  onRequest(request: HistoryLine<KafkaEvent>, transaction: ObservedTransaction | undefined): void
+  onResponse(response: HistoryLine<KafkaEvent>, by: OperationLines): void
 }
 
-export function newProducers(cluster: Cluster): Producers {
+export function newProducerTracker(cluster: KafkaCheckerState): ProducerTracker {
   /** By the line of the request. */
-  const waiting = new Map<number, Batch>()
+  const waiting = new Map<number, ObservedBatch>()
   /** The batches of idempotent producers, by partition and numbers. */
-  const numbered = new Map<string, Batch>()
+  const numbered = new Map<string, ObservedBatch>()
   /** Batches that share their numbers with other records. A broker takes one for the other, so their responses say nothing. */
-  const confused = new Set<Batch>()
+  const confused = new Set<ObservedBatch>()
   const reused = new Set<string>()
 
-  function batchOf(partition: Partition, line: Line<KafkaEvent>, transaction: Transaction | undefined): Batch {
+  function getOrAddBatch(
+    partition: PartitionHistory,
+    line: HistoryLine<KafkaEvent>,
+    transaction: ObservedTransaction | undefined,
+  ): ObservedBatch {
     const { producer, sequence } = line.event
-    if (!isIdempotent(line.event)) return added(partition, line, { transaction, mayRepeat: cluster.settings.retries })
+    if (!isIdempotent(line.event))
+      return addBatch(partition, line, { transaction, mayRepeat: cluster.settings.retries })
     const key = `${partition.name} ${producer?.id} ${producer?.epoch} ${sequence}`
     const known = numbered.get(key)
     const first = known === undefined || isRefused(known) ? undefined : known
@@ -31,7 +36,7 @@ export function newProducers(cluster: Cluster): Producers {
     // A new topic of the same name knows no producers.
     const deletion = first && partition.deletions.findLast(([number]) => number > first.sentAt)
     if (repeated !== undefined && deletion === undefined) return repeated
-    const batch = added(partition, line, { transaction, mayRepeat: false }, repeated)
+    const batch = addBatch(partition, line, { transaction, mayRepeat: false }, repeated)
     if ((first === undefined && !reused.has(key)) || deletion?.[1] !== undefined) numbered.set(key, batch)
     else {
       confused.add(first ?? batch).add(batch)
@@ -43,22 +48,22 @@ export function newProducers(cluster: Cluster): Producers {
   }
 
   return {
-    sends(line, transaction) {
-      const batch = batchOf(partitionOf(cluster, line.event.partition as string), line, transaction)
+    onRequest(line, transaction) {
+      const batch = getOrAddBatch(partitionOf(cluster, line.event.partition as string), line, transaction)
       batch.requests += 1
       if (line.event.acks !== "0") waiting.set(line.number, batch)
     },
-    isAnswered(line, by) {
+    onResponse(line, by) {
       const batch = waiting.get(by[0])
       if (batch === undefined) return
       waiting.delete(by[0])
-      const { partition: name, acks } = (line.request as Line<KafkaEvent>).event
+      const { partition: name, acks } = (line.request as HistoryLine<KafkaEvent>).event
       const partition = partitionOf(cluster, name as string)
-      const fate = fateOf(line)
+      const outcome = classifyWrite(line)
       if (!batch.isWritten) batch.place = by
-      if (fate === "not written" && !batch.mayRepeat) batch.refusals += 1
+      if (outcome === "not written" && !batch.mayRepeat) batch.refusals += 1
       if (isRefused(batch)) partition.refused += batch.values.length
-      if (fate !== "written" || confused.has(batch)) return
+      if (outcome !== "written" || confused.has(batch)) return
       batch.isWritten = true
       const { type, offset: given, ifCommitted } = line.event
       // DUPLICATE_SEQUENCE_NUMBER says that the batch is written, but not where.
@@ -75,19 +80,19 @@ export function newProducers(cluster: Cluster): Producers {
   }
 }
 
-const hasValues = ({ values }: Batch, others: readonly string[]): boolean =>
+const hasValues = ({ values }: ObservedBatch, others: readonly string[]): boolean =>
   values.length === others.length && values.every((value, index) => value === others[index])
 
 /** A new batch. If it repeats one, it may lie wherever that can. */
-function added(
-  partition: Partition,
-  { number, event }: Line<KafkaEvent>,
-  { transaction, mayRepeat }: Pick<Batch, "transaction" | "mayRepeat">,
-  repeated?: Batch,
-): Batch {
+function addBatch(
+  partition: PartitionHistory,
+  { number, event }: HistoryLine<KafkaEvent>,
+  { transaction, mayRepeat }: Pick<ObservedBatch, "transaction" | "mayRepeat">,
+  repeated?: ObservedBatch,
+): ObservedBatch {
   const { process, producer, sequence, input } = event
   const values = valuesOf(event)
-  const batch: Batch = {
+  const batch: ObservedBatch = {
     request: { process, producer, sequence, input },
     values,
     sentAt: repeated?.sentAt ?? number,

@@ -1,27 +1,32 @@
-import type { Place } from "../../checker.ts"
-import type { Line } from "../../read/line.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { HistoryLine } from "../../read/line.ts"
 import type { KafkaEvent, ShownRecord } from "../events.ts"
-import { type Entry, type Log, lengthOf, type Position, type Read } from "./facts.ts"
+import { lengthOf, type ObservedLog, type ObservedRead, type ObservedRecord, type ReaderPosition } from "./facts.ts"
 import {
-  type Cluster,
   checkLength,
-  entryAt,
-  firmLog,
+  durableLog,
+  getOrAddEntry,
+  type KafkaCheckerState,
   newEntry,
-  type Partition,
+  newOverwriteViolation,
+  type PartitionHistory,
   partitionOf,
-  replaced,
 } from "./partition.ts"
 
 /** Takes the response to `fetch`, or to `offsets`: the latest offset that a consumer can ask for is the high watermark. */
-export function fetched(cluster: Cluster, request: KafkaEvent, { event }: Line<KafkaEvent>, by: Place): void {
+export function recordFetch(
+  cluster: KafkaCheckerState,
+  request: KafkaEvent,
+  { event }: HistoryLine<KafkaEvent>,
+  by: OperationLines,
+): void {
   const { f, offset: next = 0, final, isolation = cluster.settings.isolation } = request
   const { records = [], highWatermark = f === "offsets" ? event.offset : undefined } = event
   const partition = partitionOf(cluster, request.partition as string)
-  const read: Read = { by, isolation, isPoll: false }
+  const read: ObservedRead = { by, isolation, isPoll: false }
   const isFinal = final === true && event.records !== undefined
-  const log = firmLog(cluster, partition)
-  const entries = shown(cluster, partition, log, records, read, { next, by, after: "fetch" })
+  const log = durableLog(cluster, partition)
+  const entries = recordRead(cluster, partition, log, records, read, { next, by, after: "fetch" })
   if (log === undefined) {
     checkLength(cluster, partition, highWatermark ?? 0, by)
     if (isFinal) partition.lateFinals.push({ from: next, by, entries })
@@ -31,29 +36,30 @@ export function fetched(cluster: Cluster, request: KafkaEvent, { event }: Line<K
   if (isFinal) log.finals.push({ ...read, end: Math.max(next, (records.at(-1)?.[0] ?? -1) + 1) })
 }
 
-export const rightAt = ({ value, offset }: Pick<Entry, "value" | "offset">): string => `${value} at offset ${offset}`
+export const describeRecord = ({ value, offset }: Pick<ObservedRecord, "value" | "offset">): string =>
+  `${value} at offset ${offset}`
 
 /** Takes the records that a reader gets from a position on, and returns their entries. */
-export function shown(
-  cluster: Cluster,
-  partition: Partition,
-  log: Log | undefined,
+export function recordRead(
+  cluster: KafkaCheckerState,
+  partition: PartitionHistory,
+  log: ObservedLog | undefined,
   records: readonly ShownRecord[],
-  read: Read,
-  position: Position | undefined,
-): readonly Entry[] {
+  read: ObservedRead,
+  position: ReaderPosition | undefined,
+): readonly ObservedRecord[] {
   const { by, isolation } = read
   const [first] = records
   if (first === undefined) return []
   if (isolation === undefined) partition.withoutIsolation += 1
   if (isolation === "read_uncommitted") partition.hasUncommittedReads = true
   if (position !== undefined && first[0] > position.next)
-    skipped(partition, log, position.next, first[0], read, position)
+    recordSkip(partition, log, position.next, first[0], read, position)
   let last = first[0] - 1
   const entries = records.map(([offset, value, epoch]) => {
-    if (offset > last + 1) skipped(partition, log, last + 1, offset, read, undefined)
+    if (offset > last + 1) recordSkip(partition, log, last + 1, offset, read, undefined)
     if (offset <= last)
-      cluster.blames.add({
+      cluster.violations.add({
         property: "polls-go-forward",
         anomaly: "int-nonmonotonic-poll",
         part: partition.name,
@@ -61,7 +67,7 @@ export function shown(
         matters: [by],
       })
     last = offset
-    const entry = entryOf(cluster, partition, log, offset, value, by)
+    const entry = recordEntry(cluster, partition, log, offset, value, by)
     entry.read ??= by
     if (isolation === "read_committed") entry.committedRead ??= by
     if (log !== undefined && epoch !== undefined && entry.epoch?.epoch !== epoch)
@@ -72,13 +78,13 @@ export function shown(
   return entries
 }
 
-function skipped(
-  partition: Partition,
-  log: Log | undefined,
+function recordSkip(
+  partition: PartitionHistory,
+  log: ObservedLog | undefined,
   from: number,
   to: number,
-  read: Read,
-  position: Position | undefined,
+  read: ObservedRead,
+  position: ReaderPosition | undefined,
 ): void {
   log?.skips.push({ from, to, read, position })
   if (position?.after === "earliest" || to <= partition.start) return
@@ -92,24 +98,37 @@ function skipped(
   }
 }
 
-function entryOf(
-  { blames }: Cluster,
-  partition: Partition,
-  log: Log | undefined,
+function recordEntry(
+  { violations }: KafkaCheckerState,
+  partition: PartitionHistory,
+  log: ObservedLog | undefined,
   offset: number,
   value: string,
-  by: Place,
-): Entry {
-  const entry = log === undefined ? partition.log.entries.get(offset) : entryAt(log, offset, value, by)
+  by: OperationLines,
+): ObservedRecord {
+  const entry = log === undefined ? partition.log.entries.get(offset) : getOrAddEntry(log, offset, value, by)
   if (entry?.value === value) return entry
-  if (entry !== undefined && log !== undefined) blames.add(replaced(partition, entry, by, rightAt(entry)))
+  if (entry !== undefined && log !== undefined)
+    violations.add(newOverwriteViolation(partition, entry, by, describeRecord(entry)))
   const key = `${offset} ${value}`
   const stray = partition.strays.get(key) ?? newEntry(offset, value, by)
   partition.strays.set(key, stray)
   return stray
 }
 
-function learnEpoch({ blames }: Cluster, { name }: Partition, entry: Entry, epoch: number, by: Place): void {
+function learnEpoch(
+  { violations }: KafkaCheckerState,
+  { name }: PartitionHistory,
+  entry: ObservedRecord,
+  epoch: number,
+  by: OperationLines,
+): void {
   if (entry.epoch === undefined) entry.epoch = { epoch, by }
-  else blames.add({ property: "one-leader-per-epoch", part: name, offset: entry.offset, matters: [entry.epoch.by, by] })
+  else
+    violations.add({
+      property: "one-leader-per-epoch",
+      part: name,
+      offset: entry.offset,
+      matters: [entry.epoch.by, by],
+    })
 }

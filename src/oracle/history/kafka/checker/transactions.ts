@@ -1,49 +1,49 @@
 import { cached } from "../../../../support/collections.ts"
-import type { Place } from "../../checker.ts"
-import type { Line } from "../../read/line.ts"
+import type { OperationLines } from "../../checker.ts"
+import type { HistoryLine } from "../../read/line.ts"
 import type { KafkaEvent } from "../events.ts"
-import { endOf, type Instance, type Transaction } from "./facts.ts"
-import type { Notes } from "./notes.ts"
+import { endOf, type ObservedProducerInstance, type ObservedTransaction } from "./facts.ts"
+import type { CoverageNotes } from "./notes.ts"
 
 /** Follows the transactions of each transactional id. A request that names none is of the producer that its process used last. */
-export interface Transactions {
-  readonly all: readonly Transaction[]
+export interface TransactionTracker {
+  readonly all: readonly ObservedTransaction[]
   /** How many commits and aborts of transactional producers follow no `begin`. */
   withoutBegin(): number
   /** The transaction to which a request belongs. */
-  openFor(request: KafkaEvent): Transaction | undefined
-  initialised(request: KafkaEvent, by: Place): void
-  begun(request: KafkaEvent, by: Place): void
-  ends(request: Line<KafkaEvent>): void
-  hasEnded(request: KafkaEvent, answer: KafkaEvent, by: Place): void
+  openFor(request: KafkaEvent): ObservedTransaction | undefined
+  initialised(request: KafkaEvent, by: OperationLines): void
+  begun(request: KafkaEvent, by: OperationLines): void
+  ends(request: HistoryLine<KafkaEvent>): void
+  onEndResponse(request: KafkaEvent, response: KafkaEvent, by: OperationLines): void
 }
 
 /** What one process does with one transactional id. Two processes with the same id fence each other. */
 interface Producer {
   readonly id: string | undefined
-  instance?: Instance
-  open?: Transaction | undefined
+  instance?: ObservedProducerInstance
+  open?: ObservedTransaction | undefined
   /** Its commit or abort may be sent again. */
-  latest?: Transaction
+  latest?: ObservedTransaction
 }
 
-export function newTransactions(notes: Notes): Transactions {
-  const all: Transaction[] = []
+export function newTransactionTracker(notes: CoverageNotes): TransactionTracker {
+  const all: ObservedTransaction[] = []
   const producers = new Map<string, Producer>()
   const lastUsed = new Map<string, Producer>()
   /** By transactional id: of the producers that have begun a transaction, the one with the newest instance. */
   const owners = new Map<string, Producer>()
   /** Transactions without a commit or an abort, and those of them that an unmatched commit may have ended. */
-  const unended = new Map<Transaction, string | undefined>()
-  const guessed = new Set<Transaction>()
+  const unended = new Map<ObservedTransaction, string | undefined>()
+  const guessed = new Set<ObservedTransaction>()
   /** By transactional id: of the instances that are initialised, the one that asked last. */
-  const newest = new Map<string, Instance>()
+  const newest = new Map<string, ObservedProducerInstance>()
   /** By the line of a commit or an abort that waits for its response. */
-  const ending = new Map<number, Transaction>()
+  const ending = new Map<number, ObservedTransaction>()
   let withoutBegin = 0
 
   /** An instance that asked after this one had its response. Of two that asked at once, either may be the later one. */
-  function successorOf({ id, by }: Instance): Instance | undefined {
+  function successorOf({ id, by }: ObservedProducerInstance): ObservedProducerInstance | undefined {
     const other = newest.get(id)
     return other !== undefined && other.by[0] > endOf(by) ? other : undefined
   }
@@ -63,7 +63,7 @@ export function newTransactions(notes: Notes): Transactions {
   }
 
   /** A commit or an abort of no known producer may be that of any open transaction whose id does not rule it out. */
-  function endsUnknown({ number, event: { f, transactionalId } }: Line<KafkaEvent>): void {
+  function endsUnknown({ number, event: { f, transactionalId } }: HistoryLine<KafkaEvent>): void {
     const open = [...unended].filter(([, id]) => id === undefined || transactionalId === undefined)
     notes.count(open.length > 0 || transactionalId !== undefined ? "unmatchedEnds" : "withoutTransaction")
     for (const [transaction] of f === "commit" ? open : []) {
@@ -85,7 +85,7 @@ export function newTransactions(notes: Notes): Transactions {
     },
     begun({ process, transactionalId: id = lastUsed.get(process)?.id }, begin) {
       const producer = use(process, id)
-      const transaction: Transaction = {
+      const transaction: ObservedTransaction = {
         instance: producer.instance,
         begin,
         batches: [],
@@ -121,7 +121,7 @@ export function newTransactions(notes: Notes): Transactions {
       transaction.commit = [number]
       transaction.successor = transaction.instance && successorOf(transaction.instance)
     },
-    hasEnded({ f }, { type }, by) {
+    onEndResponse({ f }, { type }, by) {
       const transaction = ending.get(by[0])
       ending.delete(by[0])
       if (transaction?.commit?.[0] === by[0]) transaction.commit = by

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { type Fate, fateOf, isKnownError } from "../answers.ts"
+import { classifyWrite, isKnownError, type RecordedWriteOutcome } from "../answers.ts"
 import type { KafkaEvent } from "../events.ts"
 
-function fate(asked: Partial<KafkaEvent>, error?: string, type: KafkaEvent["type"] = "fail"): Fate {
+function outcome(asked: Partial<KafkaEvent>, error?: string, type: KafkaEvent["type"] = "fail"): RecordedWriteOutcome {
   const event = { process: "1", f: "produce", ...asked }
-  return fateOf({
+  return classifyWrite({
     number: 2,
     event: { ...event, type, error },
     request: { number: 1, event: { ...event, type: "invoke" } },
@@ -14,8 +14,8 @@ function fate(asked: Partial<KafkaEvent>, error?: string, type: KafkaEvent["type
 /** Whether the error is known, and what it says with acks=all and with acks=1. */
 const judged = (error: string): unknown[] => [
   isKnownError(error),
-  fate({ acks: "all" }, error),
-  fate({ acks: "1" }, error),
+  outcome({ acks: "all" }, error),
+  outcome({ acks: "1" }, error),
 ]
 
 test.each([
@@ -63,7 +63,7 @@ test.each([
   "TEMPORARILY_UNAVAILABLE",
 ])("%s is a refusal, unless the history says info", (error) => {
   expect(judged(error)).toEqual([true, "not written", "not written"])
-  expect(fate({ acks: "1" }, error, "info")).toBe("unknown")
+  expect(outcome({ acks: "1" }, error, "info")).toBe("unknown")
 })
 
 test.each(["out of coffee", "999", "worker 19 died"])("%s is not known, and says nothing", (error) => {
@@ -72,15 +72,15 @@ test.each(["out of coffee", "999", "worker 19 died"])("%s is not known, and says
 
 test("a duplicate was written, and a failure without an error was not", () => {
   expect(judged("DuplicateSequenceException")).toEqual([true, "written", "written"])
-  expect(fate({ acks: "all" })).toBe("not written")
+  expect(outcome({ acks: "all" })).toBe("not written")
 })
 
 test("a coordinator that was replaced may have written the offset", () => {
   const errors = ["NOT_COORDINATOR", "CoordinatorNotAvailableException", "ILLEGAL_GENERATION"]
-  expect(errors.map((error) => fate({ f: "commit-offsets" }, error))).toEqual(["unknown", "unknown", "not written"])
+  expect(errors.map((error) => outcome({ f: "commit-offsets" }, error))).toEqual(["unknown", "unknown", "not written"])
 })
 
 test("a controller that was replaced may have deleted the topic", () => {
   const errors = ["NOT_CONTROLLER", "REQUEST_TIMED_OUT", "TOPIC_DELETION_DISABLED"]
-  expect(errors.map((error) => fate({ f: "delete-topic" }, error))).toEqual(["unknown", "unknown", "not written"])
+  expect(errors.map((error) => outcome({ f: "delete-topic" }, error))).toEqual(["unknown", "unknown", "not written"])
 })

@@ -1,13 +1,13 @@
-import { type Meaning, spellings } from "./phrases.ts"
+import { type KafkaErrorClass, spellings } from "./phrases.ts"
 
 const patterns = spellings.map((one) => ({ ...one, pattern: new RegExp(`\\b(?:${one.phrases.join("|")})\\b`) }))
 
 /** A history has few different errors, but each may name another partition or time. */
-const remembered = new Map<string, Meaning | undefined>()
+const remembered = new Map<string, KafkaErrorClass | undefined>()
 const rememberedMax = { texts: 1000, characters: 2000 } as const
 
 /** What the text of an error says of its request, in the spelling of any common client. None if it is not known. */
-export function meaningOf(text: string): Meaning | undefined {
+export function classifyError(text: string): KafkaErrorClass | undefined {
   if (remembered.has(text)) return remembered.get(text)
   const meaning = lookUp(text)
   if (remembered.size === rememberedMax.texts) remembered.clear()
@@ -15,26 +15,26 @@ export function meaningOf(text: string): Meaning | undefined {
   return meaning
 }
 
-function lookUp(text: string): Meaning | undefined {
-  const code = codeIn(text)
-  if (code !== undefined) return meaningOfCode(code)
-  const words = wordsOf(text)
+function lookUp(text: string): KafkaErrorClass | undefined {
+  const code = parseCode(text)
+  if (code !== undefined) return classifyCode(code)
+  const words = splitWords(text)
   return patterns.find(({ pattern }) => pattern.test(words))?.meaning
 }
 
 /** Only a text such as `6` or `error code: 6` is a code. A number in a sentence could be anything. */
-function codeIn(text: string): number | undefined {
+function parseCode(text: string): number | undefined {
   const code = /^(?:kafka|error|err|code|[ _:=[]){0,9}(-?\d{1,3})\]?$/i.exec(text)?.[1]
   return code === undefined ? undefined : Number(code)
 }
 
 /** librdkafka numbers its own errors from -200 to -100. */
-function meaningOfCode(code: number): Meaning | undefined {
+function classifyCode(code: number): KafkaErrorClass | undefined {
   return code >= -200 && code <= -100 ? "open" : patterns.find(({ codes }) => codes.includes(code))?.meaning
 }
 
 /** `NotLeaderOrFollower`, `NOT_LEADER_OR_FOLLOWER` and `:not-leader-or-follower` have the same words. */
-function wordsOf(text: string): string {
+function splitWords(text: string): string {
   return text
     .replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, " ")
     .toLowerCase()

@@ -1,5 +1,5 @@
 /** What an error says of the request that caused it. */
-export type Meaning =
+export type KafkaErrorClass =
   /** Nothing: the request may have taken effect. */
   | "open"
   /** The leader, controller or coordinator is not in charge. It may have been when the request came. */
@@ -11,7 +11,7 @@ export type Meaning =
 
 /** Kafka's error codes with a meaning, and the patterns of the words that clients use for them. */
 interface Spellings {
-  readonly meaning: Meaning
+  readonly meaning: KafkaErrorClass
   readonly codes: readonly number[]
   readonly phrases: readonly string[]
 }

@@ -1,21 +1,27 @@
 import type { Action, ActionKind, Model } from "../../../../engine/index.ts"
 import { functionAction } from "../../follow/function-action.ts"
-import { acknowledged, refused, sends } from "./producing.ts"
-import { ends, read, sendsFinalRead } from "./reading.ts"
-import { emptyPartition, type Next, type Partition, type Rules } from "./state.ts"
-import { deletesTopic, namesLeader, requestsDeletion } from "./topic.ts"
-import { written } from "./writing.ts"
+import { acknowledge, reject, send } from "./producing.ts"
+import { endHistory, read, sendFinalRead } from "./reading.ts"
+import {
+  emptyPartition,
+  type NextVisiblePartition,
+  type VisiblePartition,
+  type VisiblePartitionRules,
+} from "./state.ts"
+import { deleteTopic, recordLeader, requestDeletion } from "./topic.ts"
+import { write } from "./writing.ts"
 
 /**
  * A partition as its clients know it. There are no replicas, no ISR and no messages: only requests, and a log of committed
  * records. A history brings the choices of all steps.
  */
-export function visiblePartition(rules: Rules): Model<Partition> {
+export function visiblePartition(rules: VisiblePartitionRules): Model<VisiblePartition> {
   const step = <C>(
     name: string,
     kind: ActionKind,
-    next: (state: Partition, choice: C, rules: Rules) => Next,
-  ): Action<Partition> => functionAction<Partition, C>(name, kind, [], (state, choice) => next(state, choice, rules))
+    next: (state: VisiblePartition, choice: C, rules: VisiblePartitionRules) => NextVisiblePartition,
+  ): Action<VisiblePartition> =>
+    functionAction<VisiblePartition, C>(name, kind, [], (state, choice) => next(state, choice, rules))
 
   return {
     name: "partition",
@@ -29,16 +35,16 @@ export function visiblePartition(rules: Rules): Model<Partition> {
       finalReads: "one",
     },
     actions: [
-      step("Produce", "workload", sends),
-      step("Write", "protocol", written),
-      step("Acknowledged", "protocol", acknowledged),
-      step("Refused", "protocol", refused),
-      step("ReadFinally", "workload", sendsFinalRead),
+      step("Produce", "workload", send),
+      step("Write", "protocol", write),
+      step("Acknowledged", "protocol", acknowledge),
+      step("Refused", "protocol", reject),
+      step("ReadFinally", "workload", sendFinalRead),
       step("Fetched", "protocol", read),
-      step("RequestDeletion", "workload", requestsDeletion),
-      step("DeleteTopic", "protocol", (state) => deletesTopic(state, rules)),
-      step("LeaderIsNamed", "protocol", namesLeader),
-      step("End", "workload", (state) => ends(state, rules)),
+      step("RequestDeletion", "workload", requestDeletion),
+      step("DeleteTopic", "protocol", (state) => deleteTopic(state, rules)),
+      step("LeaderIsNamed", "protocol", recordLeader),
+      step("End", "workload", (state) => endHistory(state, rules)),
     ],
   }
 }

@@ -1,36 +1,49 @@
 import { sameData, toCanonicalJson } from "../../../../engine/data.ts"
-import { answering, type Entry, type Next, type Partition, type Produce, type Rules, type Sent } from "./state.ts"
+import {
+  type AcceptedProduce,
+  type NextVisiblePartition,
+  respondingLog,
+  type VisibleLogEntry,
+  type VisiblePartition,
+  type VisiblePartitionRules,
+  type VisibleProduce,
+} from "./state.ts"
 import { isRetried, isWritten } from "./writing.ts"
 
 /** A producer sends a batch. Until a response says more, the batch may be written at any time, or never. */
-export const sends = (state: Partition, request: Produce): Partition => ({
+export const send = (state: VisiblePartition, request: VisibleProduce): VisiblePartition => ({
   ...state,
   sent: [...state.sent, { ...request, offset: null, newest: null }],
 })
 
 /** A broker with this log says that it wrote a batch. The offset is null where it was not recorded. */
-export interface Acknowledgement {
+export interface VisibleAcknowledgement {
   readonly id: number
   readonly offset: number | null
   readonly log: number
 }
 
 /** With acks=all the batch is committed. With acks=1 some leader has it, perhaps one that was replaced. */
-export function acknowledged(state: Partition, { id, offset, log }: Acknowledgement, rules: Rules): Next {
+export function acknowledge(
+  state: VisiblePartition,
+  { id, offset, log }: VisibleAcknowledgement,
+  rules: VisiblePartitionRules,
+): NextVisiblePartition {
   const request = state.sent.find((one) => one.id === id)
-  const entries = answering(state, log)
+  const entries = respondingLog(state, log)
   if (request === undefined || entries === undefined) return undefined
   const isNamed = (at: number): boolean => offset === null || at === offset
   if (request.acks === "all" && !entries.some((one, at) => isNamed(at) && begins(one, request))) return undefined
   if ((offset ?? 0) + request.values.length > longestLog(state, rules)) return undefined
-  const isElsewhere = (one: Entry, at: number): boolean => one.request?.id === id && one.place === 0 && !isNamed(at)
+  const isElsewhere = (one: VisibleLogEntry, at: number): boolean =>
+    one.request?.id === id && one.place === 0 && !isNamed(at)
   if (!isRetried(request, rules) && state.logs.some((one) => one.some(isElsewhere))) return undefined
-  const known: Sent = { ...request, offset, newest: state.sent.at(-1)?.id ?? id }
+  const known: AcceptedProduce = { ...request, offset, newest: state.sent.at(-1)?.id ?? id }
   return { ...state, sent: state.sent.map((one) => (one === request ? known : one)), changed: null }
 }
 
 /** Not even a leader has more records than were sent. A resend adds none. */
-function longestLog({ sent }: Partition, rules: Rules): number {
+function longestLog({ sent }: VisiblePartition, rules: VisiblePartitionRules): number {
   if (rules.gaps || rules.otherProducers || sent.some((one) => isRetried(one, rules))) return Number.POSITIVE_INFINITY
   const batches = new Map(
     sent.map(({ id, numbers, values }) => [toCanonicalJson([numbers ?? id, values.length]), values]),
@@ -39,7 +52,7 @@ function longestLog({ sent }: Partition, rules: Rules): number {
 }
 
 /** Whether a batch begins here. A broker knows the batch of an idempotent producer by its numbers and size alone. */
-export function begins({ request, place }: Entry, { id, numbers, values }: Produce): boolean {
+export function begins({ request, place }: VisibleLogEntry, { id, numbers, values }: VisibleProduce): boolean {
   if (request === null || place > 0) return false
   return numbers === null
     ? request.id === id
@@ -47,7 +60,7 @@ export function begins({ request, place }: Entry, { id, numbers, values }: Produ
 }
 
 /** A broker says that this request wrote nothing. Another request may have written the same batch. */
-export function refused(state: Partition, id: number, rules: Rules): Next {
+export function reject(state: VisiblePartition, id: number, rules: VisiblePartitionRules): NextVisiblePartition {
   if (state.sent.some((one) => one.id === id && isRetried(one, rules))) return state
   return isWritten(state, id) ? undefined : { ...state, sent: state.sent.filter((one) => one.id !== id) }
 }

@@ -1,8 +1,15 @@
 import type { ShownRecord } from "../events.ts"
-import { answering, type Entry, type Log, type Next, type Partition, type Rules } from "./state.ts"
+import {
+  type NextVisiblePartition,
+  respondingLog,
+  type VisibleLog,
+  type VisibleLogEntry,
+  type VisiblePartition,
+  type VisiblePartitionRules,
+} from "./state.ts"
 
 /** What a consumer reads from an offset on. */
-export interface Fetched {
+export interface VisibleFetch {
   readonly id: number
   readonly offset: number
   readonly records: readonly ShownRecord[]
@@ -12,14 +19,18 @@ export interface Fetched {
 }
 
 /** How long a log must be to give this response. A record may lie above the high watermark of its own response. */
-export const lengthFor = ({ records, highWatermark }: Fetched): number =>
+export const lengthFor = ({ records, highWatermark }: VisibleFetch): number =>
   Math.max(highWatermark, ...records.map(([offset]) => offset + 1))
 
 /** A broker with this log responds to a consumer. It may be late, so it may show less than the log has. */
-export function read(state: Partition, { log, ...fetched }: Fetched & { readonly log: number }, rules: Rules): Next {
-  const before = answering(state, log)
+export function read(
+  state: VisiblePartition,
+  { log, ...fetched }: VisibleFetch & { readonly log: number },
+  rules: VisiblePartitionRules,
+): NextVisiblePartition {
+  const before = respondingLog(state, log)
   if (before === undefined || before.length < lengthFor(fetched)) return undefined
-  const after = shown(before, fetched, rules)
+  const after = mergeRead(before, fetched, rules)
   if (after === undefined) return undefined
   const next = { ...state, logs: state.logs.with(log, after), changed: null }
   if (!fetched.isFinal || rules.uncleanElection) return next
@@ -29,7 +40,11 @@ export function read(state: Partition, { log, ...fetched }: Fetched & { readonly
 }
 
 /** A log with all that a read shows of it, as far as the log goes. Undefined where they differ. */
-export function shown(log: Log, { offset, records }: Fetched, rules: Rules): Log | undefined {
+export function mergeRead(
+  log: VisibleLog,
+  { offset, records }: VisibleFetch,
+  rules: VisiblePartitionRules,
+): VisibleLog | undefined {
   const offsets = records.map(([at]) => at)
   if (!isSorted(offsets) || new Set(offsets).size < offsets.length) return undefined
   // A response begins with a whole batch, so it may begin before the offset.
@@ -45,26 +60,30 @@ export function shown(log: Log, { offset, records }: Fetched, rules: Rules): Log
 
 const isSorted = (numbers: readonly number[]): boolean => numbers.every((one, at) => one >= (numbers[at - 1] ?? one))
 
-function asRecord(entry: Entry, [, value, epoch]: ShownRecord, { otherProducers }: Rules): Entry | undefined {
+function asRecord(
+  entry: VisibleLogEntry,
+  [, value, epoch]: ShownRecord,
+  { otherProducers }: VisiblePartitionRules,
+): VisibleLogEntry | undefined {
   const hasValue = entry.value === null ? otherProducers && !entry.isGap : entry.value === value
   const hasEpoch = epoch === undefined || entry.epoch === null || entry.epoch === epoch
   return hasValue && hasEpoch ? { ...entry, value, epoch: epoch ?? entry.epoch } : undefined
 }
 
 /** An entry that a reader does not get. Each replica compacts by itself, so another one may still show the record. */
-function asGap(entry: Entry, { gaps, compaction }: Rules): Entry | undefined {
+function asGap(entry: VisibleLogEntry, { gaps, compaction }: VisiblePartitionRules): VisibleLogEntry | undefined {
   if (compaction) return entry
   return gaps && entry.value === null ? { ...entry, isGap: true } : undefined
 }
 
 /** A consumer sends a final read. All that is committed by now must be read. */
-export const sendsFinalRead = (state: Partition, id: number): Partition => ({
+export const sendFinalRead = (state: VisiblePartition, id: number): VisiblePartition => ({
   ...state,
   finalReads: [...state.finalReads, { id, due: state.logs.at(-1)?.length ?? 0, end: null }],
 })
 
 /** The history ends. Pages and late replicas may be short, but one of the responses must have gone far enough. */
-export function ends(state: Partition, rules: Rules): Next {
+export function endHistory(state: VisiblePartition, rules: VisiblePartitionRules): NextVisiblePartition {
   const answered = state.finalReads.filter(({ end }) => end !== null)
   const reached = Math.max(0, ...answered.map(({ end }) => end ?? 0))
   const unread = state.logs.at(-1)?.slice(reached, answered.at(-1)?.due ?? 0) ?? []

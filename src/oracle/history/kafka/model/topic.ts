@@ -1,8 +1,8 @@
-import { ends } from "./reading.ts"
-import type { Next, Partition, Rules } from "./state.ts"
+import { endHistory } from "./reading.ts"
+import type { NextVisiblePartition, VisiblePartition, VisiblePartitionRules } from "./state.ts"
 
 /** A client requests the deletion of the topic (1), or learns that its request was rejected (-1). */
-export function requestsDeletion(state: Partition, change: 1 | -1): Next {
+export function requestDeletion(state: VisiblePartition, change: 1 | -1): NextVisiblePartition {
   const { requested, done } = state.deletions
   return requested + change < done ? undefined : { ...state, deletions: { requested: requested + change, done } }
 }
@@ -11,9 +11,9 @@ export function requestsDeletion(state: Partition, change: 1 | -1): Next {
  * The topic is deleted and created again. Its new log knows no records and no producers. This does not exempt a loss that
  * final reads have already shown.
  */
-export function deletesTopic(state: Partition, rules: Rules): Next {
+export function deleteTopic(state: VisiblePartition, rules: VisiblePartitionRules): NextVisiblePartition {
   const { logs, changed, deletions } = state
-  if (deletions.done === deletions.requested || changed !== null || !ends(state, rules)) return undefined
+  if (deletions.done === deletions.requested || changed !== null || !endHistory(state, rules)) return undefined
   return {
     ...state,
     logs: [...logs, []],
@@ -23,13 +23,13 @@ export function deletesTopic(state: Partition, rules: Rules): Next {
 }
 
 /** What a broker says of the leader. */
-export interface Leader {
+export interface VisibleLeader {
   readonly epoch: number
   readonly leader: number
 }
 
 /** An epoch has one leader. After a deletion, nobody knows which topic of this name a broker means. */
-export function namesLeader(state: Partition, { epoch, leader }: Leader): Next {
+export function recordLeader(state: VisiblePartition, { epoch, leader }: VisibleLeader): NextVisiblePartition {
   const { leaders, deletions } = state
   if (deletions.done > 0) return state
   return (leaders[epoch] ?? leader) === leader ? { ...state, leaders: { ...leaders, [epoch]: leader } } : undefined

@@ -1,7 +1,15 @@
-import { answering, type Entry, type Log, type Next, type Partition, type Produce, type Rules } from "./state.ts"
+import {
+  type NextVisiblePartition,
+  respondingLog,
+  type VisibleLog,
+  type VisibleLogEntry,
+  type VisiblePartition,
+  type VisiblePartitionRules,
+  type VisibleProduce,
+} from "./state.ts"
 
 /** A batch is committed at an offset of a log. Without an `id`, the offset is used in a way that the history does not show. */
-export interface Write {
+export interface VisibleAppend {
   readonly id: number | null
   readonly log: number
   readonly offset: number
@@ -11,8 +19,12 @@ export interface Write {
  * A log grows at its end. After an unclean election, it continues from an earlier offset. Its former end stays as a log of its
  * own, since a replica that has it may lead again.
  */
-export function written(state: Partition, { id, log, offset }: Write, rules: Rules): Next {
-  const old = answering(state, log)
+export function write(
+  state: VisiblePartition,
+  { id, log, offset }: VisibleAppend,
+  rules: VisiblePartitionRules,
+): NextVisiblePartition {
+  const old = respondingLog(state, log)
   if (old === undefined) return undefined
   const isAtEnd = offset === old.length
   if (!isAtEnd && !(rules.uncleanElection && state.changed === null && old[offset]?.place === 0)) return undefined
@@ -23,13 +35,18 @@ export function written(state: Partition, { id, log, offset }: Write, rules: Rul
   return { ...state, logs: state.logs.toSpliced(changed, 1, [...before, ...entries]), changed }
 }
 
-const unseen: Entry = { request: null, place: 0, value: null, isGap: false, epoch: null }
+const unseen: VisibleLogEntry = { request: null, place: 0, value: null, isGap: false, epoch: null }
 
-const unknownEntry = ({ gaps, otherProducers }: Rules): Log | undefined =>
+const unknownEntry = ({ gaps, otherProducers }: VisiblePartitionRules): VisibleLog | undefined =>
   gaps || otherProducers ? [unseen] : undefined
 
 /** The records of a request, if they can follow those before. */
-function batchAfter(before: Log, state: Partition, id: number, rules: Rules): Log | undefined {
+function batchAfter(
+  before: VisibleLog,
+  state: VisiblePartition,
+  id: number,
+  rules: VisiblePartitionRules,
+): VisibleLog | undefined {
   const sent = state.sent.find((one) => one.id === id)
   if (sent === undefined) return undefined
   const { offset, newest, ...request } = sent
@@ -42,17 +59,22 @@ function batchAfter(before: Log, state: Partition, id: number, rules: Rules): Lo
   return request.values.map((value, place) => ({ ...unseen, request, place, value }))
 }
 
-export const isWritten = ({ logs }: Partition, id: number): boolean =>
+export const isWritten = ({ logs }: VisiblePartition, id: number): boolean =>
   logs.some((log) => log.some(({ request }) => request?.id === id))
 
 /** Whether the client may have sent the request several times. Its response is that of the last time. */
-export const isRetried = ({ numbers }: Produce, { retries }: Rules): boolean => retries && numbers === null
+export const isRetried = ({ numbers }: VisibleProduce, { retries }: VisiblePartitionRules): boolean =>
+  retries && numbers === null
 
 /** Sequences begin at 0 again after the largest number of 31 bits. */
 const sequences = 2 ** 31
 
 /** The rule of Kafka's ProducerAppendInfo. A log takes any sequence from a producer that it does not know. */
-function isInSequence(log: Log, { numbers }: Produce, { otherProducers }: Rules): boolean {
+function isInSequence(
+  log: VisibleLog,
+  { numbers }: VisibleProduce,
+  { otherProducers }: VisiblePartitionRules,
+): boolean {
   if (numbers === null) return true
   const at = log.findLastIndex(({ request }) => request?.numbers?.producer === numbers.producer)
   const last = log[at]?.request

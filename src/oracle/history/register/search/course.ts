@@ -1,18 +1,18 @@
-import { type Access, type Accesses, certainIn, never } from "../access.ts"
+import { listCertain, never, type RegisterAccess, type RegisterHistory } from "../access.ts"
 
 /** A request or a response. */
-export interface Moment {
+export interface AccessEvent {
   readonly line: number
-  readonly access: Access
-  readonly isAnswer: boolean
+  readonly access: RegisterAccess
+  readonly isResponse: boolean
 }
 
 /** Equal writes without a response, oldest first. They are interchangeable, so a search only counts how many it has used. */
-export type WritePool = readonly [Access, ...Access[]]
+export type WritePool = readonly [RegisterAccess, ...RegisterAccess[]]
 
 /** A history, prepared for a search. */
-export interface Course {
-  readonly moments: readonly Moment[]
+export interface PreparedHistory {
+  readonly moments: readonly AccessEvent[]
   /** By the value that they write. */
   readonly pools: ReadonlyMap<string, readonly WritePool[]>
   /** The values that an unanswered compare-and-set must find. */
@@ -21,28 +21,31 @@ export interface Course {
   readonly initials: readonly (string | undefined)[]
 }
 
-export function courseOf(history: Accesses): Course {
-  const moments: Moment[] = []
-  const unanswered: Access[] = []
+export function prepareHistory(history: RegisterHistory): PreparedHistory {
+  const moments: AccessEvent[] = []
+  const unanswered: RegisterAccess[] = []
   for (const access of history.all)
     if (access.effect === "refused") continue
     else if (access.answer === never) unanswered.push(access)
     else
-      moments.push({ line: access.request, access, isAnswer: false }, { line: access.answer, access, isAnswer: true })
+      moments.push(
+        { line: access.request, access, isResponse: false },
+        { line: access.answer, access, isResponse: true },
+      )
   return {
     moments: moments.sort((a, b) => a.line - b.line),
     pools: poolsOf(unanswered),
     awaited: new Set(unanswered.map(({ from }) => from)),
-    initials: initialsOf(history),
+    initials: listInitialValues(history),
   }
 }
 
-function poolsOf(unanswered: readonly Access[]): Course["pools"] {
-  const pools = new Map<string, Map<string | undefined, [Access, ...Access[]]>>()
+function poolsOf(unanswered: readonly RegisterAccess[]): PreparedHistory["pools"] {
+  const pools = new Map<string, Map<string | undefined, [RegisterAccess, ...RegisterAccess[]]>>()
   for (const access of unanswered) {
     const { from, to } = access
     if (to === undefined) continue
-    const byFrom = pools.get(to) ?? new Map<string | undefined, [Access, ...Access[]]>()
+    const byFrom = pools.get(to) ?? new Map<string | undefined, [RegisterAccess, ...RegisterAccess[]]>()
     const equal = byFrom.get(from)
     if (equal === undefined) pools.set(to, byFrom.set(from, [access]))
     else equal.push(access)
@@ -51,8 +54,8 @@ function poolsOf(unanswered: readonly Access[]): Course["pools"] {
 }
 
 /** At the first certain answer, an unknown first value has been seen or overwritten. */
-function initialsOf(history: Accesses): Course["initials"] {
+function listInitialValues(history: RegisterHistory): PreparedHistory["initials"] {
   if (history.initial !== undefined) return [history.initial]
-  const first = certainIn(history)[0]?.answer ?? 0
+  const first = listCertain(history)[0]?.answer ?? 0
   return [...new Set([undefined, ...history.all.filter(({ request }) => request <= first).map(({ from }) => from)])]
 }

@@ -1,19 +1,27 @@
-import type { Access } from "../access.ts"
-import type { Course, Moment, WritePool } from "./course.ts"
-import type { State } from "./state.ts"
+import type { RegisterAccess } from "../access.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
+import type { LinearizationState } from "./state.ts"
 
 /** Whether a response needs a value that nobody can write any more. */
-export function isHopeless(course: Course, { value, usable }: State, { access: { from }, line }: Moment): boolean {
+export function isHopeless(
+  prepared: PreparedHistory,
+  { value, usable }: LinearizationState,
+  { access: { from }, line }: AccessEvent,
+): boolean {
   if (from === undefined || from === value) return false
-  return !usable.some(({ to }) => to === from) && poolsOf(course, from, line).length === 0
+  return !usable.some(({ to }) => to === from) && poolsOf(prepared, from, line).length === 0
 }
 
 /** The open accesses that can help before a response, with the most urgent one last. A write helps only if its value is needed. */
-export function openMoves({ awaited }: Course, state: State, { access: next }: Moment): readonly Access[] {
+export function listOpenMoves(
+  { awaited }: PreparedHistory,
+  state: LinearizationState,
+  { access: next }: AccessEvent,
+): readonly RegisterAccess[] {
   const { due, usable } = state
   const isNeeded = (to: string | undefined): boolean =>
     due.some(({ from }) => from === to) || usable.some(({ from }) => from === to) || awaited.has(to)
-  const helps = (one: Access): boolean =>
+  const helps = (one: RegisterAccess): boolean =>
     one === next || (one.from !== undefined && one.effect === "certain") || isNeeded(one.to)
   return usable.filter((one) => isFirstChoice(one, state) && helps(one)).sort((a, b) => b.answer - a.answer)
 }
@@ -25,13 +33,17 @@ export interface PoolMove {
 }
 
 /** The unanswered writes that can help before a response. They matter only just before an access that needs their value. */
-export function poolMoves(course: Course, state: State, { access: next, line }: Moment): readonly PoolMove[] {
+export function listPoolMoves(
+  prepared: PreparedHistory,
+  state: LinearizationState,
+  { access: next, line }: AccessEvent,
+): readonly PoolMove[] {
   const distances = new Map([...state.due.map(({ from }) => [from, 1] as const), [next.from, 0]])
   const moves: PoolMove[] = []
   // The map grows in this loop: a compare-and-set that writes a needed value needs another one.
   for (const [to, distance] of distances) {
     if (to === undefined) continue
-    const pools = poolsOf(course, to, line)
+    const pools = poolsOf(prepared, to, line)
     for (const { from } of [...state.usable.filter((one) => one.to === to), ...pools.map(([oldest]) => oldest)])
       if (!distances.has(from)) distances.set(from, distance + 1)
     for (const pool of pools) if (isFirstChoice(pool[0], state)) moves.push({ pool, distance })
@@ -39,14 +51,14 @@ export function poolMoves(course: Course, state: State, { access: next, line }: 
   return moves
 }
 
-const poolsOf = ({ pools }: Course, value: string, line: number): readonly WritePool[] =>
+const poolsOf = ({ pools }: PreparedHistory, value: string, line: number): readonly WritePool[] =>
   pools.get(value)?.filter(([oldest]) => oldest.request < line) ?? []
 
-const isFirstChoice = (access: Access, { value, usable, isPreparing }: State): boolean =>
+const isFirstChoice = (access: RegisterAccess, { value, usable, isPreparing }: LinearizationState): boolean =>
   (access.from === undefined ? !isPreparing : access.from === value) && !usable.some((one) => replaces(one, access))
 
 /** Of two equal accesses, the one with the earlier response goes first, unless only the other must find its value. */
-const replaces = (one: Access, other: Access): boolean =>
+const replaces = (one: RegisterAccess, other: RegisterAccess): boolean =>
   one.to === other.to &&
   one.from === other.from &&
   one.answer < other.answer &&

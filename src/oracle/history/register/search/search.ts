@@ -1,26 +1,26 @@
-import type { Access } from "../access.ts"
-import type { Course, Moment, WritePool } from "./course.ts"
-import { isHopeless, openMoves, poolMoves } from "./moves.ts"
-import { afterDropping, afterEffect, firstState, pathSince, type State } from "./state.ts"
-import { countOf, hasEnough, usesNoMore } from "./used.ts"
+import type { RegisterAccess } from "../access.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
+import { isHopeless, listOpenMoves, listPoolMoves } from "./moves.ts"
+import { applyAccess, dropAccess, firstState, type LinearizationState, pathSince } from "./state.ts"
+import { countUses, hasEnough, usesNoMore } from "./used.ts"
 
 /** `stalled`: the search can continue. `given up`: time or memory has run out. */
-export type Outcome = "found" | "impossible" | "stalled" | "given up"
+export type LinearizationOutcome = "found" | "impossible" | "stalled" | "given up"
 
 /** Looks for one order of accesses that explains all responses. */
-export interface Search {
+export interface LinearizationSearch {
   /** Goes on until it has done so much work without getting further. */
-  run(stepLimit: number): Outcome
+  run(stepLimit: number): LinearizationOutcome
   /** The state that explains the most answers. */
-  furthest(): State
+  furthest(): LinearizationState
 }
 
-export interface SearchOptions {
+export interface LinearizationOptions {
   /** An order may use more writes than a pool has, unless the pool is counted. Fewer states differ then. */
   isCounted(pool: WritePool): boolean
   shouldStop(): boolean
   /** Without it, the search begins at the start. */
-  readonly start?: State | undefined
+  readonly start?: LinearizationState | undefined
 }
 
 /** The search backtracks this many moments before it uses up an unanswered write, because a later response may need that write. */
@@ -36,15 +36,18 @@ const momentsKept = 2_000
 const stopCheckInterval = 1_000
 
 /** Depth first with a memo. A task finds a state, or adds more tasks. */
-export function newSearch(course: Course, { isCounted, shouldStop, start }: SearchOptions): Search {
-  const starts = start === undefined ? course.initials.map((value) => firstState(course, value)) : [start]
-  let agenda = newAgenda<() => State | undefined>()
+export function newSearch(
+  prepared: PreparedHistory,
+  { isCounted, shouldStop, start }: LinearizationOptions,
+): LinearizationSearch {
+  const starts = start === undefined ? prepared.initials.map((value) => firstState(prepared, value)) : [start]
+  let queue = newPriorityQueue<() => LinearizationState | undefined>()
   let memo = newMemo(isCounted, onCompared)
-  let furthest = starts[0] as State
+  let furthest = starts[0] as LinearizationState
   let forgottenAt = 0
   let size = 0
   let work = 0
-  for (const state of starts) agenda.add(state.at, () => state)
+  for (const state of starts) queue.add(state.at, () => state)
 
   function onCompared(pairs: number): void {
     work += pairs / 8
@@ -54,41 +57,42 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
   function forget(): boolean {
     const kept = pathSince(furthest.at - momentsKept, furthest).at(-1)
     if (kept === undefined || kept.at < forgottenAt + momentsKept) return false
-    agenda = newAgenda()
+    queue = newPriorityQueue()
     memo = newMemo(isCounted, onCompared)
-    agenda.add(kept.at, () => ({ ...kept, previous: undefined }))
+    queue.add(kept.at, () => ({ ...kept, previous: undefined }))
     forgottenAt = kept.at
     size = 0
     return true
   }
 
-  function expand(state: State, moment: Moment): void {
+  function expand(state: LinearizationState, moment: AccessEvent): void {
     const { at, isPreparing, due } = state
-    if (!isHopeless(course, state, moment)) {
-      for (const access of openMoves(course, state, moment)) agenda.add(at, () => afterEffect(course, state, access))
-      if (course.pools.size > 0) agenda.add(at - detour, () => offerPools(state, moment))
+    if (!isHopeless(prepared, state, moment)) {
+      for (const access of listOpenMoves(prepared, state, moment))
+        queue.add(at, () => applyAccess(prepared, state, access))
+      if (prepared.pools.size > 0) queue.add(at - detour, () => offerPools(state, moment))
     }
-    if (!isPreparing && !due.includes(moment.access)) agenda.add(at, () => afterDropping(course, state, moment.access))
+    if (!isPreparing && !due.includes(moment.access)) queue.add(at, () => dropAccess(prepared, state, moment.access))
   }
 
-  function offerPools(state: State, moment: Moment): undefined {
-    const moves = poolMoves(course, state, moment)
+  function offerPools(state: LinearizationState, moment: AccessEvent): undefined {
+    const moves = listPoolMoves(prepared, state, moment)
     work += moves.length
     for (const { pool, distance } of moves) {
-      const isLeft = hasEnough(pool, countOf(state.used, pool) + 1, moment.line)
+      const isLeft = hasEnough(pool, countUses(state.used, pool) + 1, moment.line)
       const rank = state.at - (isLeft ? detour : 4 * detour) - 4 * distance - (pool[0].from === undefined ? 1 : 0)
-      if (isLeft || !isCounted(pool)) agenda.add(rank, () => afterEffect(course, state, pool[0], pool))
+      if (isLeft || !isCounted(pool)) queue.add(rank, () => applyAccess(prepared, state, pool[0], pool))
     }
   }
 
-  function run(stepLimit: number): Outcome {
+  function run(stepLimit: number): LinearizationOutcome {
     let limit = work + stepLimit
     for (let pause = 0; work < limit; work += 1) {
       if (work >= pause) {
         if (shouldStop() || (size > sizeMax && !forget())) return "given up"
         pause = work + stopCheckInterval
       }
-      const task = agenda.next()
+      const task = queue.next()
       if (task === undefined) return forgottenAt === 0 ? "impossible" : "given up"
       const state = task()
       if (state === undefined || !memo.add(state)) continue
@@ -97,7 +101,7 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
         furthest = state
         limit = work + stepLimit
       }
-      const moment = course.moments[state.at]
+      const moment = prepared.moments[state.at]
       if (moment === undefined) return "found"
       expand(state, moment)
     }
@@ -108,12 +112,12 @@ export function newSearch(course: Course, { isCounted, shouldStop, start }: Sear
 }
 
 /** Tasks by a whole number. The highest rank comes first, and within one rank the newest task. */
-interface Agenda<T> {
+interface PriorityQueue<T> {
   add(rank: number, task: T): void
   next(): T | undefined
 }
 
-function newAgenda<T>(): Agenda<T> {
+function newPriorityQueue<T>(): PriorityQueue<T> {
   const stacks = new Map<number, T[]>()
   let highest = Number.NEGATIVE_INFINITY
   return {
@@ -136,14 +140,14 @@ function newAgenda<T>(): Agenda<T> {
 /** The states that a search has visited. */
 interface Memo {
   /** Returns false if the state can reach no more than one that is known. */
-  add(state: State): boolean
+  add(state: LinearizationState): boolean
 }
 
 function newMemo(isCounted: (pool: WritePool) => boolean, onCompared: (pairs: number) => void): Memo {
-  const visited = new Map<string, State[]>()
+  const visited = new Map<string, LinearizationState[]>()
 
   /** A state that prepares a compare-and-set has fewer moves, so it stands only for states with the same due accesses. */
-  const dominates = (one: State, other: State): boolean =>
+  const dominates = (one: LinearizationState, other: LinearizationState): boolean =>
     (!one.isPreparing || (other.isPreparing && one.due.length === other.due.length)) &&
     isPartOf(one.due, other.due) &&
     isPartOf(other.usable, one.usable) &&
@@ -163,7 +167,7 @@ function newMemo(isCounted: (pool: WritePool) => boolean, onCompared: (pairs: nu
 }
 
 /** One state can dominate another only if the same compare-and-sets are due. */
-function keyOf({ at, due, value }: State): string {
+function keyOf({ at, due, value }: LinearizationState): string {
   let hash = 0
   for (const { from, to, request } of due)
     if (from !== undefined && to !== undefined) hash = Math.imul(hash ^ request, 16_777_619)
@@ -171,7 +175,7 @@ function keyOf({ at, due, value }: State): string {
 }
 
 /** Both lists are in the same order. */
-function isPartOf(some: readonly Access[], all: readonly Access[]): boolean {
+function isPartOf(some: readonly RegisterAccess[], all: readonly RegisterAccess[]): boolean {
   if (some.length > all.length) return false
   let found = 0
   for (const one of all) if (one === some[found]) found += 1

@@ -1,59 +1,68 @@
-import type { Access } from "../access.ts"
-import type { Course, Moment, WritePool } from "./course.ts"
-import { oneMore, type Used } from "./used.ts"
+import type { RegisterAccess } from "../access.ts"
+import type { AccessEvent, PreparedHistory, WritePool } from "./course.ts"
+import { addUse, type UsedWrites } from "./used.ts"
 
 /** The end of an order of accesses. An access joins the order as late as it can: when a response needs it. */
-export interface State {
+export interface LinearizationState {
   /** The index of the next moment. It is a response that needs a decision, or the end. */
   readonly at: number
   readonly value: string | undefined
   /** The open accesses that must still take effect, by request. */
-  readonly due: readonly Access[]
+  readonly due: readonly RegisterAccess[]
   /** The open accesses that can still change the value, by request. */
-  readonly usable: readonly Access[]
-  readonly used: Used | undefined
+  readonly usable: readonly RegisterAccess[]
+  readonly used: UsedWrites | undefined
   /** Whether the last access only prepared a compare-and-set, which must come next. */
   readonly isPreparing: boolean
-  readonly previous: State | undefined
+  readonly previous: LinearizationState | undefined
 }
 
-export function firstState(course: Course, value: string | undefined): State {
+export function firstState(prepared: PreparedHistory, value: string | undefined): LinearizationState {
   const start = { at: 0, value, due: [], usable: [], used: undefined, isPreparing: false, previous: undefined }
-  return advanced(course, start)
+  return advance(prepared, start)
 }
 
 /**
  * An access takes effect, and so does every open read of its value. After a write, no other open write is due: it can have
  * come just before, where nobody saw it. It stays usable, since it can also come later.
  */
-export function afterEffect(course: Course, state: State, access: Access, pool?: WritePool): State {
-  const { access: next, line } = course.moments[state.at] as Moment
+export function applyAccess(
+  prepared: PreparedHistory,
+  state: LinearizationState,
+  access: RegisterAccess,
+  pool?: WritePool,
+): LinearizationState {
+  const { access: next, line } = prepared.moments[state.at] as AccessEvent
   const value = access.to
   const isWrite = access.from === undefined
-  const sees = ({ from, to }: Access): boolean => to === undefined && from === value
+  const sees = ({ from, to }: RegisterAccess): boolean => to === undefined && from === value
   const isNeeded = access === next || (!isWrite && access.effect === "certain") || state.due.some(sees)
-  return advanced(course, {
+  return advance(prepared, {
     at: state.at,
     value,
     due: state.due.filter((one) => one !== access && !sees(one) && !(isWrite && one.from === undefined)),
     usable: state.usable.filter((one) => one !== access),
-    used: pool === undefined ? state.used : oneMore(state.used, pool, line),
+    used: pool === undefined ? state.used : addUse(state.used, pool, line),
     isPreparing: !isNeeded,
     previous: state,
   })
 }
 
 /** A response arrives for a write that is not due, and that nobody sees. */
-export const afterDropping = (course: Course, state: State, access: Access): State =>
-  advanced(course, { ...state, usable: state.usable.filter((one) => one !== access), previous: state })
+export const dropAccess = (
+  prepared: PreparedHistory,
+  state: LinearizationState,
+  access: RegisterAccess,
+): LinearizationState =>
+  advance(prepared, { ...state, usable: state.usable.filter((one) => one !== access), previous: state })
 
 /** Passes the moments that need no decision. */
-function advanced({ moments }: Course, state: State): State {
+function advance({ moments }: PreparedHistory, state: LinearizationState): LinearizationState {
   const { value, used, isPreparing, previous } = state
   let { at, due, usable } = state
   for (let moment = moments[at]; moment !== undefined; moment = moments[++at]) {
-    const { access, isAnswer } = moment
-    if (isAnswer) {
+    const { access, isResponse } = moment
+    if (isResponse) {
       if (due.includes(access) || usable.includes(access)) break
       continue
     }
@@ -65,9 +74,9 @@ function advanced({ moments }: Course, state: State): State {
 }
 
 /** The states of an order after a moment, newest first. */
-export function pathSince(at: number, last: State): readonly State[] {
-  const path: State[] = []
-  for (let state: State | undefined = last; state !== undefined && state.at > at; state = state.previous)
+export function pathSince(at: number, last: LinearizationState): readonly LinearizationState[] {
+  const path: LinearizationState[] = []
+  for (let state: LinearizationState | undefined = last; state !== undefined && state.at > at; state = state.previous)
     path.push(state)
   return path
 }

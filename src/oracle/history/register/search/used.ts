@@ -1,18 +1,18 @@
 import type { WritePool } from "./course.ts"
 
 /** The unanswered writes in an order, newest first. Orders share their common start. */
-export interface Used {
+export interface UsedWrites {
   readonly pool: WritePool
   /** How many writes the order has used from this pool, and from all pools. */
   readonly count: number
   readonly total: number
   /** The line of the response before which the write took effect. */
   readonly line: number
-  readonly earlier: Used | undefined
+  readonly earlier: UsedWrites | undefined
 }
 
-export function listOf(used: Used | undefined): readonly Used[] {
-  const all: Used[] = []
+export function listUses(used: UsedWrites | undefined): readonly UsedWrites[] {
+  const all: UsedWrites[] = []
   for (let one = used; one !== undefined; one = one.earlier) all.push(one)
   return all
 }
@@ -21,24 +21,24 @@ export function listOf(used: Used | undefined): readonly Used[] {
 export const hasEnough = (pool: WritePool, count: number, line: number): boolean =>
   (pool[count - 1]?.request ?? line) < line
 
-export function countOf(used: Used | undefined, pool: WritePool): number {
+export function countUses(used: UsedWrites | undefined, pool: WritePool): number {
   for (let one = used; one !== undefined && one.line > pool[0].request; one = one.earlier)
     if (one.pool === pool) return one.count
   return 0
 }
 
-export const oneMore = (used: Used | undefined, pool: WritePool, line: number): Used => ({
+export const addUse = (used: UsedWrites | undefined, pool: WritePool, line: number): UsedWrites => ({
   pool,
   line,
-  count: countOf(used, pool) + 1,
+  count: countUses(used, pool) + 1,
   total: (used?.total ?? 0) + 1,
   earlier: used,
 })
 
 /** Whether one order has used at most as many writes as another, from each pool that is counted. */
 export function usesNoMore(
-  one: Used | undefined,
-  other: Used | undefined,
+  one: UsedWrites | undefined,
+  other: UsedWrites | undefined,
   isCounted: (pool: WritePool) => boolean,
 ): boolean {
   if (one === other) return true

@@ -1,76 +1,110 @@
 import { sameData } from "../../../../engine/data.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import { type Changed, changedBefore, changedBy, deletionsAfter } from "./changes.ts"
-import { type Facts, meets, type Need, withDates } from "./facts.ts"
-import { momentsOf, withMoment } from "./moments.ts"
+import { type AppliedTreeChange, applyWrite, applyWriteBefore, findLaterDeletions } from "./changes.ts"
+import { meets, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
+import { findMoments, withMoment } from "./moments.ts"
 import { nodeIn, withNodes } from "./nodes.ts"
-import { named, unnamed } from "./numbered-names.ts"
-import { type Answer, isMissing, isRead, type Operation, type Read, resultsOf, writesOf } from "./operations.ts"
-import { type ChangeId, join, type Order, type Place, placeAfter, start, withLater, withZxid } from "./order.ts"
-import { floorOf, isEarlier, overtaking } from "./overtaking.ts"
+import { assignName, placeholderName } from "./numbered-names.ts"
+import {
+  isMissing,
+  isRead,
+  resultsOf,
+  type VisibleTreeOperation,
+  type VisibleTreeRead,
+  type VisibleTreeResponse,
+  writesOf,
+} from "./operations.ts"
+import {
+  type ChangeId,
+  type ChangeOrder,
+  join,
+  type OrderPosition,
+  placeAfter,
+  start,
+  withLater,
+  withZxid,
+} from "./order.ts"
+import { floorOf, isEarlier, markOvertaken } from "./overtaking.ts"
 import { withoutReadersFor } from "./readers.ts"
-import { receiving } from "./receiving.ts"
-import { connected, withNewSession } from "./sessions.ts"
+import { receiveResponse } from "./receiving.ts"
+import { connect, withNewSession } from "./sessions.ts"
 import { withFields } from "./sharing.ts"
-import { childrenOf, clientOf, nodeAt, type Request, type VisibleZooKeeper } from "./state.ts"
+import { childrenOf, clientOf, nodeAt, type VisibleRequest, type VisibleZooKeeper } from "./state.ts"
 import { isFreshSync } from "./sync.ts"
 import { withWatch } from "./watches.ts"
-import { refusalsOf } from "./writes.ts"
+import { listRejectionCauses } from "./writes.ts"
 
 /** All states after a client has received a response to its request. */
-export function* answered(before: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
-  const state = overtaking({ ...before, open: before.open.filter(({ id }) => id !== request.id) }, request)
+export function* applyResponse(
+  before: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse,
+): Iterable<VisibleZooKeeper> {
+  const state = markOvertaken({ ...before, open: before.open.filter(({ id }) => id !== request.id) }, request)
   const { operation, client } = request
   if (operation.f === "connect") {
-    yield answer.error === undefined ? connected(state, request, answer.session) : state
+    yield response.error === undefined ? connect(state, request, response.session) : state
     return
   }
   const isWrite = operation.f === "close" || writesOf(operation).length > 0
-  if (answer.error === "other") {
+  if (response.error === "other") {
     if (request.change === undefined) yield state
-  } else if (answer.error === undefined && isWrite) {
+  } else if (response.error === undefined && isWrite) {
     if (request.overtakenAt !== undefined && request.change === undefined) return
-    for (const after of afterChange(state, request, answer))
+    for (const after of afterChange(state, request, response))
       yield operation.f === "close" ? withNewSession(after, client) : withoutReadersFor(after, request)
   } else if (request.change === undefined)
-    for (const after of afterReading(state, request, answer)) yield isWrite ? withoutReadersFor(after, request) : after
+    for (const after of afterReading(state, request, response))
+      yield isWrite ? withoutReadersFor(after, request) : after
 }
 
 /** All states after a client has learnt that its write has taken effect. */
-function* afterChange(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
-  for (const { state: next, change } of changesBy(state, request, answer)) {
-    const order = answer.zxid === undefined ? next.order : withZxid(next.order, change, answer.zxid)
+function* afterChange(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse,
+): Iterable<VisibleZooKeeper> {
+  for (const { state: next, change } of listPossibleChanges(state, request, response)) {
+    const order = response.zxid === undefined ? next.order : withZxid(next.order, change, response.zxid)
     if (order === undefined) continue
     const at = join(order, clientOf(next, request.client).at, placeAfter(order, change))
-    const after = receiving({ ...next, order }, request.client, at, [change], answer.zxid)
+    const after = receiveResponse({ ...next, order }, request.client, at, [change], response.zxid)
     if (after !== undefined) yield after
   }
 }
 
 /** All changes that a write can have made. */
-function* changesBy(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<Omit<Changed, "results">> {
+function* listPossibleChanges(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse,
+): Iterable<Omit<AppliedTreeChange, "results">> {
   if (request.change !== undefined) {
-    const known = withResults(withNames(state, request, answer), request, answer, request.change)
+    const known = withResults(withNames(state, request, response), request, response, request.change)
     if (known !== undefined) yield { state: known, change: request.change }
     return
   }
-  const now = changedBy(state, request, answer)
+  const now = applyWrite(state, request, response)
   if (now !== undefined) yield now
-  for (const deletion of deletionsAfter(state, request)) {
-    const before = changedBefore(state, request, deletion, answer)
+  for (const deletion of findLaterDeletions(state, request)) {
+    const before = applyWriteBefore(state, request, deletion, response)
     if (before !== undefined) yield before
   }
 }
 
 /** The state with the names of sequential nodes. Undefined if these cannot be their names. */
-function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: Answer): VisibleZooKeeper | undefined {
-  const results = resultsOf(operation, answer)
+function withNames(
+  state: VisibleZooKeeper,
+  { id, operation }: VisibleRequest,
+  response: VisibleTreeResponse,
+): VisibleZooKeeper | undefined {
+  const results = resultsOf(operation, response)
   let next: VisibleZooKeeper | undefined = state
   for (const [index, write] of writesOf(operation).entries()) {
-    const from = unnamed(write.path, id, index)
+    const from = placeholderName(write.path, id, index)
     const to = results[index]?.path
     if (next === undefined || to === undefined || write.f !== "create" || !write.sequential) continue
-    if (nodeIn(next.nodes, from) !== undefined) next = named(next, from, to)
+    if (nodeIn(next.nodes, from) !== undefined) next = assignName(next, from, to)
     else if (!nodeAt(next, to).versions.some(({ facts }) => facts.dates?.czxid === id)) return undefined
   }
   return next
@@ -79,15 +113,15 @@ function withNames(state: VisibleZooKeeper, { id, operation }: Request, answer: 
 /** The state with what a response says about a change that was made before. Undefined if it says something else. */
 function withResults(
   state: VisibleZooKeeper | undefined,
-  { operation, results = [] }: Request,
-  answer: Answer,
+  { operation, results = [] }: VisibleRequest,
+  response: VisibleTreeResponse,
   change: ChangeId,
 ): VisibleZooKeeper | undefined {
   if (state === undefined) return undefined
-  let order: Order | undefined = state.order
+  let order: ChangeOrder | undefined = state.order
   let { nodes } = state
   const writes = writesOf(operation)
-  for (const [index, { path = writes[index]?.path, node }] of resultsOf(operation, answer).entries()) {
+  for (const [index, { path = writes[index]?.path, node }] of resultsOf(operation, response).entries()) {
     const made = results[index]
     if (path === undefined || node === undefined || made?.exists !== true) continue
     if (meets(made, { facts: { exists: true, ...node } }) === "no") return undefined
@@ -103,30 +137,36 @@ function withResults(
 }
 
 /** Reads, syncs and refused writes change nothing. They show how things were at one moment. */
-function* afterReading(state: VisibleZooKeeper, request: Request, answer: Answer): Iterable<VisibleZooKeeper> {
+function* afterReading(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse,
+): Iterable<VisibleZooKeeper> {
   const { operation, client: name } = request
   const client = clientOf(state, name)
   const { order } = state
   const isWrite = writesOf(operation).length > 0
   let at = join(
     order,
-    join(order, floorOf(state, request), leastFor(state, request, answer)),
+    join(order, floorOf(state, request), leastFor(state, request, response)),
     isWrite && request.until === undefined ? client.wrote : start,
   )
-  if (answer.zxid !== undefined) at = join(order, at, { clock: { answers: 0, zxid: answer.zxid }, also: [] })
-  const isShown = isRead(operation) && (answer.error === undefined || isMissing(answer))
-  for (const needs of isShown ? [needsOf(state, operation, answer)] : refusalsOf(state, request, answer))
-    for (const moment of momentsOf(state, at, needs, isRead(operation) && operation.watch === true)) {
+  if (response.zxid !== undefined) at = join(order, at, { clock: { answers: 0, zxid: response.zxid }, also: [] })
+  const isShown = isRead(operation) && (response.error === undefined || isMissing(response))
+  for (const preconditions of isShown
+    ? [listReadPreconditions(state, operation, response)]
+    : listRejectionCauses(state, request, response))
+    for (const moment of findMoments(state, at, preconditions, isRead(operation) && operation.watch === true)) {
       const seen = withListing(
         beforeLaterWrite(withMoment(state, moment), request, moment.at),
         operation,
-        answer,
+        response,
         moment.at,
       )
-      const after = seen && receiving(seen, name, moment.at, moment.after, answer.zxid)
+      const after = seen && receiveResponse(seen, name, moment.at, moment.after, response.zxid)
       if (after !== undefined)
         yield isRead(operation)
-          ? withOldOwner(withWatch(after, name, operation, isMissing(answer)), request, operation.path)
+          ? withOldOwner(withWatch(after, name, operation, isMissing(response)), request, operation.path)
           : withoutEarlierWrites(after, request)
     }
 }
@@ -134,8 +174,8 @@ function* afterReading(state: VisibleZooKeeper, request: Request, answer: Answer
 /** A request was done before any later write of its session. */
 function beforeLaterWrite(
   state: VisibleZooKeeper | undefined,
-  { until }: Request,
-  at: Place,
+  { until }: VisibleRequest,
+  at: OrderPosition,
 ): VisibleZooKeeper | undefined {
   if (state === undefined || until === undefined) return state
   const order = withLater(state.order, until, at)
@@ -145,9 +185,9 @@ function beforeLaterWrite(
 /** Notes where a list of children was read. */
 function withListing(
   state: VisibleZooKeeper | undefined,
-  operation: Operation,
-  { children }: Answer,
-  at: Place,
+  operation: VisibleTreeOperation,
+  { children }: VisibleTreeResponse,
+  at: OrderPosition,
 ): VisibleZooKeeper | undefined {
   if (state === undefined || operation.f !== "children" || children === undefined) return state
   const node = nodeAt(state, operation.path)
@@ -156,13 +196,17 @@ function withListing(
 }
 
 /** A server handles the writes of a session in their order. What was sent before a refused one was done by then, or never. */
-function withoutEarlierWrites(state: VisibleZooKeeper, request: Request): VisibleZooKeeper {
+function withoutEarlierWrites(state: VisibleZooKeeper, request: VisibleRequest): VisibleZooKeeper {
   if (writesOf(request.operation).length === 0) return state
   return { ...state, lost: state.lost.filter((one) => !isEarlier(one, request)) }
 }
 
 /** What a response must show at least. A refused write was checked after everything that had happened before it was sent. */
-function leastFor(state: VisibleZooKeeper, { operation, since }: Request, { zxid }: Answer): Place {
+function leastFor(
+  state: VisibleZooKeeper,
+  { operation, since }: VisibleRequest,
+  { zxid }: VisibleTreeResponse,
+): OrderPosition {
   const isFresh = isRead(operation)
     ? operation.final === true
     : operation.f !== "sync" || isFreshSync(state.rules, since.zxid, zxid)
@@ -170,9 +214,13 @@ function leastFor(state: VisibleZooKeeper, { operation, since }: Request, { zxid
 }
 
 /** What a read shows of nodes. */
-export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answer): readonly Need[] {
-  const facts: Facts = isMissing(answer) ? { exists: false } : { exists: true, ...answer.node }
-  const { children } = answer
+export function listReadPreconditions(
+  state: VisibleZooKeeper,
+  { f, path }: VisibleTreeRead,
+  response: VisibleTreeResponse,
+): readonly NodePrecondition[] {
+  const facts: NodeFacts = isMissing(response) ? { exists: false } : { exists: true, ...response.node }
+  const { children } = response
   if (f !== "children" || children === undefined) return [{ path, facts }]
   const listed = children.map((name) => (path === "/" ? `/${name}` : `${path}/${name}`))
   const others = childrenOf(state, path).filter((child) => !listed.includes(child))
@@ -188,12 +236,12 @@ export function needsOf(state: VisibleZooKeeper, { f, path }: Read, answer: Answ
  * The state after a client has read a node. An ephemeral node that is older than the history goes with a session that nobody
  * has seen. That looks like a deletion without a response.
  */
-function withOldOwner(state: VisibleZooKeeper, { id }: Request, path: ZnodePath): VisibleZooKeeper {
+function withOldOwner(state: VisibleZooKeeper, { id }: VisibleRequest, path: ZnodePath): VisibleZooKeeper {
   const { versions } = nodeAt(state, path)
   const session = `owner of ${path}`
   const isOld = versions.some(({ facts }) => facts.ephemeral === true && facts.dates?.czxid === undefined)
   const isGone = versions.some(({ events }) => events.includes("NodeDeleted"))
   if (!isOld || isGone || state.lost.some((one) => one.session === session)) return state
-  const end: Request = { id, client: session, session, operation: { f: "delete", path }, since: start.clock }
+  const end: VisibleRequest = { id, client: session, session, operation: { f: "delete", path }, since: start.clock }
   return { ...state, lost: [...state.lost, end] }
 }

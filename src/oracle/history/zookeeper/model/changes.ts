@@ -1,14 +1,14 @@
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
+import { meets, mergePreconditions, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
 import { withNumber } from "./numbered-names.ts"
-import type { Answer } from "./operations.ts"
+import type { VisibleTreeResponse } from "./operations.ts"
 import {
   type ChangeId,
   hasHappened,
   isAfter,
   join,
-  type Place,
+  type OrderPosition,
   placeAfter,
   start,
   withChange,
@@ -18,45 +18,49 @@ import { withReader } from "./readers.ts"
 import { withFields } from "./sharing.ts"
 import {
   clientOf,
-  isTurn,
-  type Node,
+  isCreateOrDelete,
+  type NodeVersion,
   newestOf,
   nodeAt,
-  type Request,
   sessionOf,
-  type Version,
+  type VisibleNode,
+  type VisibleRequest,
   type VisibleZooKeeper,
   withClient,
 } from "./state.ts"
-import type { Effect } from "./trial.ts"
+import type { TreeWriteEffect } from "./trial.ts"
 import { isUncertain, isWatching } from "./watches.ts"
-import { effectOf } from "./writes.ts"
+import { computeEffect } from "./writes.ts"
 
 /** The state after a write has taken effect, and the change that it made. */
-export interface Changed {
+export interface AppliedTreeChange {
   readonly state: VisibleZooKeeper
   readonly change: ChangeId
-  readonly results: Effect["results"]
+  readonly results: TreeWriteEffect["results"]
 }
 
 /**
  * A write takes effect, after all changes so far of the nodes that it needs. `answer` is what is known of its result. Undefined
  * if that cannot be.
  */
-export function changedBy(state: VisibleZooKeeper, request: Request, answer: Answer = {}): Changed | undefined {
-  const effect = effectOf(state, request, answer)
-  const needs = effect && merged(effect.needs)
-  const known = needs && withNeeds(state, needs)
-  if (effect === undefined || needs === undefined || known === undefined) return undefined
+export function applyWrite(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse = {},
+): AppliedTreeChange | undefined {
+  const effect = computeEffect(state, request, response)
+  const preconditions = effect && mergePreconditions(effect.preconditions)
+  const known = preconditions && withPreconditions(state, preconditions)
+  if (effect === undefined || preconditions === undefined || known === undefined) return undefined
   const change = request.id
-  const order = withChange(known.order, change, placeOf(known, request, needs, effect))
-  const changed: Record<ZnodePath, Node> = {}
-  for (const need of needs) {
-    const { path } = need
+  const order = withChange(known.order, change, findEarliestPlace(known, request, preconditions, effect))
+  const changed: Record<ZnodePath, VisibleNode> = {}
+  for (const precondition of preconditions) {
+    const { path } = precondition
     const node = nodeAt(known, path)
     const facts = effect.makes[path]
-    if (facts === undefined) changed[path] = withReader(order, node, need, placeAfter(order, change))
-    else changed[path] = withVersion(node, { by: change, facts, events: effect.events[path] ?? [] }, need)
+    if (facts === undefined) changed[path] = withReader(order, node, precondition, placeAfter(order, change))
+    else changed[path] = withVersion(node, { by: change, facts, events: effect.events[path] ?? [] }, precondition)
   }
   const dated = effect.results.reduce(withDates, order)
   const next = dated && withNumbers({ ...known, order: dated, nodes: withNodes(known.nodes, changed) }, effect)
@@ -65,7 +69,7 @@ export function changedBy(state: VisibleZooKeeper, request: Request, answer: Ans
 }
 
 /** The state with what the names of new sequential nodes say about the order of changes. */
-function withNumbers(state: VisibleZooKeeper, { events }: Effect): VisibleZooKeeper | undefined {
+function withNumbers(state: VisibleZooKeeper, { events }: TreeWriteEffect): VisibleZooKeeper | undefined {
   let next: VisibleZooKeeper | undefined = state
   for (const path of Object.keys(events)) {
     if (next === undefined || !events[path]?.includes("NodeCreated")) continue
@@ -76,26 +80,26 @@ function withNumbers(state: VisibleZooKeeper, { events }: Effect): VisibleZooKee
 }
 
 /** A node with a new version. If it was deleted at a certain version, nothing else has happened in between. */
-function withVersion(node: Node, version: Version, { facts }: Need): Node {
+function withVersion(node: VisibleNode, version: NodeVersion, { facts }: NodePrecondition): VisibleNode {
   const isLast = version.facts.exists === false && facts.version !== undefined
   const versions = isLast ? node.versions.with(-1, { ...newestOf(node), isLast }) : node.versions
-  return { ...node, versions: [...versions, version], found: isTurn(version.events) ? start : node.found }
+  return { ...node, versions: [...versions, version], found: isCreateOrDelete(version.events) ? start : node.found }
 }
 
 /** The same for data that was set before its node was deleted by another change, though nobody has seen it until now. */
-export function changedBefore(
+export function applyWriteBefore(
   state: VisibleZooKeeper,
-  request: Request,
+  request: VisibleRequest,
   deletion: ChangeId,
-  answer: Answer = {},
-): Changed | undefined {
+  response: VisibleTreeResponse = {},
+): AppliedTreeChange | undefined {
   const path = pathOfSet(request)
   if (path === undefined) return undefined
   const node = nodeAt(state, path)
   const index = node.versions.findIndex(({ by }) => by === deletion)
   if (index < 1 || node.versions[index - 1]?.isLast === true) return undefined
   const past = { ...node, versions: node.versions.slice(0, index) }
-  const changed = changedBy({ ...state, nodes: withNodes(state.nodes, { [path]: past }) }, request, answer)
+  const changed = applyWrite({ ...state, nodes: withNodes(state.nodes, { [path]: past }) }, request, response)
   if (changed === undefined) return undefined
   const order = withLater(changed.state.order, deletion, placeAfter(changed.state.order, changed.change))
   if (order === undefined) return undefined
@@ -105,7 +109,7 @@ export function changedBefore(
 }
 
 /** The deletions before which data can have been set without being seen. Others may as well come later than the write. */
-export function deletionsAfter(state: VisibleZooKeeper, request: Request): readonly ChangeId[] {
+export function findLaterDeletions(state: VisibleZooKeeper, request: VisibleRequest): readonly ChangeId[] {
   const path = pathOfSet(request)
   if (path === undefined || state.rules.countsChildren) return []
   const place = { clock: request.since, also: [] }
@@ -115,42 +119,46 @@ export function deletionsAfter(state: VisibleZooKeeper, request: Request): reado
     .filter((by) => !isAfter(state.order, place, by) && hasHappened(state.order, by, state.order.now.answers))
 }
 
-const pathOfSet = ({ operation }: Request): ZnodePath | undefined =>
+const pathOfSet = ({ operation }: VisibleRequest): ZnodePath | undefined =>
   operation.f === "set" ? operation.path : undefined
 
 /** The state with all that is needed of the newest versions of nodes. Undefined if a precondition is not met. */
-function withNeeds(state: VisibleZooKeeper, needs: readonly Need[]): VisibleZooKeeper | undefined {
-  const changed: Record<ZnodePath, Node> = {}
-  for (const need of needs) {
-    const node = nodeAt(state, need.path)
+function withPreconditions(
+  state: VisibleZooKeeper,
+  preconditions: readonly NodePrecondition[],
+): VisibleZooKeeper | undefined {
+  const changed: Record<ZnodePath, VisibleNode> = {}
+  for (const precondition of preconditions) {
+    const node = nodeAt(state, precondition.path)
     const last = newestOf(node)
-    const found = meets(last.facts, need)
+    const found = meets(last.facts, precondition)
     if (found === "no") return undefined
     if (found === "yes") continue
-    const facts: Facts = { ...last.facts, ...need.facts }
-    changed[need.path] = { ...node, versions: node.versions.with(-1, { ...last, facts }) }
+    const facts: NodeFacts = { ...last.facts, ...precondition.facts }
+    changed[precondition.path] = { ...node, versions: node.versions.with(-1, { ...last, facts }) }
   }
   return withFields(state, { nodes: withNodes(state.nodes, changed) })
 }
 
 /** What a change certainly comes after: earlier changes of its nodes, and everybody who has seen or watches the state before. */
-function placeOf(
+function findEarliestPlace(
   state: VisibleZooKeeper,
-  { since, client: name, session, until }: Request,
-  needs: readonly Need[],
-  { makes, events }: Effect,
-): Place {
+  { since, client: name, session, until }: VisibleRequest,
+  preconditions: readonly NodePrecondition[],
+  { makes, events }: TreeWriteEffect,
+): OrderPosition {
   const { order } = state
   const client = clientOf(state, name)
   const isLatest = sessionOf(name, client) === session && until === undefined
   let at = join(order, { clock: since, also: [] }, isLatest ? client.wrote : start)
-  for (const need of needs) at = join(order, at, placeAfter(order, firstToMeet(need, nodeAt(state, need.path))))
+  for (const precondition of preconditions)
+    at = join(order, at, placeAfter(order, firstToMeet(precondition, nodeAt(state, precondition.path))))
   for (const path of Object.keys(makes)) {
     const node = nodeAt(state, path)
     const last = newestOf(node)
     const happened = events[path] ?? []
     at = join(order, join(order, at, placeAfter(order, last.by)), last.seen ?? start)
-    if (isTurn(happened)) at = join(order, at, node.found)
+    if (isCreateOrDelete(happened)) at = join(order, at, node.found)
     for (const other of Object.values(state.clients))
       for (const watch of other.watches)
         if (isWatching(watch, path, happened) && !isUncertain(watch)) at = join(order, at, other.at)
@@ -159,18 +167,18 @@ function placeOf(
 }
 
 /** The change since which a node has met a precondition. */
-function firstToMeet(need: Need, { versions }: Node): ChangeId {
-  const unmet = versions.findLastIndex(({ facts }) => meets(facts, need) !== "yes")
+function firstToMeet(precondition: NodePrecondition, { versions }: VisibleNode): ChangeId {
+  const unmet = versions.findLastIndex(({ facts }) => meets(facts, precondition) !== "yes")
   return versions[unmet + 1]?.by ?? 0
 }
 
 /** Changes of one session have the order of their requests, and none comes after its end. */
-function withSessionOrder(state: VisibleZooKeeper, request: Request): VisibleZooKeeper | undefined {
+function withSessionOrder(state: VisibleZooKeeper, request: VisibleRequest): VisibleZooKeeper | undefined {
   const { client: name, session, id, until, isTooLate } = request
   const place = placeAfter(state.order, id)
   const order = until === undefined ? state.order : withLater(state.order, until, place)
   if (order === undefined || isTooLate) return undefined
-  const limited = (all: readonly Request[]) => all.map((other) => limitedBy(request, other))
+  const limited = (all: readonly VisibleRequest[]) => all.map((other) => limitedBy(request, other))
   const next = { ...state, order, open: limited(state.open), lost: limited(state.lost) }
   const client = clientOf(state, name)
   if (sessionOf(name, client) !== session || until !== undefined || request.operation.f === "expire") return next
@@ -178,7 +186,7 @@ function withSessionOrder(state: VisibleZooKeeper, request: Request): VisibleZoo
 }
 
 /** A request, with what another change of its session says about it. */
-function limitedBy({ session, id, operation: { f } }: Request, other: Request): Request {
+function limitedBy({ session, id, operation: { f } }: VisibleRequest, other: VisibleRequest): VisibleRequest {
   if (other.session !== session || other.change !== undefined || other.id === id) return other
   const isLater = other.id > id && f !== "expire"
   if (isLater) return f === "close" ? { ...other, isTooLate: true } : other

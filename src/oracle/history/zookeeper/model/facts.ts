@@ -1,10 +1,10 @@
 import { sameData } from "../../../../engine/data.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import type { Shown } from "./operations.ts"
-import { type ChangeId, type Order, withZxid } from "./order.ts"
+import type { ObservedNodeFields } from "./operations.ts"
+import { type ChangeId, type ChangeOrder, withZxid } from "./order.ts"
 
 /** What is known of a node between two of its changes. A field that is absent is unknown. */
-export interface Facts extends Shown {
+export interface NodeFacts extends ObservedNodeFields {
   readonly exists?: boolean
   /** The session that created an ephemeral node. */
   readonly session?: string
@@ -15,21 +15,21 @@ export interface Facts extends Shown {
 }
 
 /** Something that held at one moment. */
-export interface Need {
+export interface NodePrecondition {
   readonly path: ZnodePath
-  readonly facts: Facts
+  readonly facts: NodeFacts
   /** A version that the node did not have. */
   readonly notVersion?: number
 }
 
 /** Whether a precondition is met: `maybe` where the response depends on something unknown. */
-export type Fit = "yes" | "maybe" | "no"
+export type PreconditionMatch = "yes" | "maybe" | "no"
 
 const fields = ["value", "version", "czxid", "mzxid", "pzxid", "cversion", "numChildren", "ephemeral", "owner"] as const
 
-export function meets(known: Facts, { facts, notVersion }: Omit<Need, "path">): Fit {
+export function meets(known: NodeFacts, { facts, notVersion }: Omit<NodePrecondition, "path">): PreconditionMatch {
   if (known.exists !== undefined && known.exists !== facts.exists) return "no"
-  let found: Fit = known.exists === undefined ? "maybe" : "yes"
+  let found: PreconditionMatch = known.exists === undefined ? "maybe" : "yes"
   for (const field of fields) {
     if (!(field in facts)) continue
     if (!(field in known)) found = "maybe"
@@ -41,10 +41,11 @@ export function meets(known: Facts, { facts, notVersion }: Omit<Need, "path">): 
 }
 
 /** Whether a precondition says more than that a node exists, or that it does not. */
-export const isAboutData = ({ facts }: Need): boolean => fields.some((field) => field !== "ephemeral" && field in facts)
+export const isAboutData = ({ facts }: NodePrecondition): boolean =>
+  fields.some((field) => field !== "ephemeral" && field in facts)
 
 /** The order with the zxids that a node shows of its changes. Undefined where that contradicts what is known. */
-export function withDates(order: Order | undefined, facts: Facts): Order | undefined {
+export function withDates(order: ChangeOrder | undefined, facts: NodeFacts): ChangeOrder | undefined {
   let next = order
   for (const field of ["czxid", "mzxid", "pzxid"] as const) {
     const change = facts.dates?.[field]
@@ -55,12 +56,19 @@ export function withDates(order: Order | undefined, facts: Facts): Order | undef
 }
 
 /** All preconditions at one moment, one for each path. Undefined where two contradict each other. */
-export function merged(needs: readonly Need[]): readonly Need[] | undefined {
-  const byPath = new Map<ZnodePath, Need>()
-  for (const need of needs) {
-    const other = byPath.get(need.path)
-    if (other !== undefined && meets(other.facts, need) === "no") return undefined
-    byPath.set(need.path, other === undefined ? need : { ...other, ...need, facts: { ...other.facts, ...need.facts } })
+export function mergePreconditions(
+  preconditions: readonly NodePrecondition[],
+): readonly NodePrecondition[] | undefined {
+  const byPath = new Map<ZnodePath, NodePrecondition>()
+  for (const precondition of preconditions) {
+    const other = byPath.get(precondition.path)
+    if (other !== undefined && meets(other.facts, precondition) === "no") return undefined
+    byPath.set(
+      precondition.path,
+      other === undefined
+        ? precondition
+        : { ...other, ...precondition, facts: { ...other.facts, ...precondition.facts } },
+    )
   }
   return [...byPath.values()]
 }

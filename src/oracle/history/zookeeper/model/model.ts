@@ -1,37 +1,37 @@
 import type { Components, Model } from "../../../../engine/index.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { functionAction } from "../../follow/function-action.ts"
-import { answered } from "./answers.ts"
-import { changedBefore, changedBy } from "./changes.ts"
-import { type Notice, notified } from "./notices.ts"
-import { named } from "./numbered-names.ts"
+import { applyResponse } from "./answers.ts"
+import { applyWrite, applyWriteBefore } from "./changes.ts"
+import { applyNotification, type RecordedNotification } from "./notices.ts"
+import { assignName } from "./numbered-names.ts"
 import { isRead, writesOf } from "./operations.ts"
 import type { ChangeId } from "./order.ts"
-import { type Received, requestOf, type Sent, sends } from "./requests.ts"
-import { expired, moved, sessionEnded } from "./sessions.ts"
-import { initialState, type Request, type Rules, type VisibleZooKeeper } from "./state.ts"
+import { type ReceivedTreeResponse, requestOf, type SentTreeRequest, sendRequest } from "./requests.ts"
+import { changeServer, endSession, expireSession } from "./sessions.ts"
+import { initialState, type VisibleRequest, type VisibleZooKeeper, type VisibleZooKeeperRules } from "./state.ts"
 import { withPossibleWatch } from "./watches.ts"
-import { remembering } from "./ways.ts"
+import { memoizeLast } from "./ways.ts"
 
-export type VisibleZooKeeperConfig = Rules & {
+export type VisibleZooKeeperConfig = VisibleZooKeeperRules & {
   /** The nodes that existed at the start. Without it, any may have existed. */
   readonly nodes?: readonly string[] | undefined
 }
 
 /** The event of a watch. */
-export interface Told {
+export interface ClientNotification {
   readonly client: string
-  readonly notice: Notice
+  readonly notice: RecordedNotification
 }
 
 /** One of the ways in which a line can have come about. */
-export interface Way<C> {
+export interface LineExplanation<C> {
   readonly line: C
   readonly way: number
 }
 
 /** A write that takes effect before anybody has a response: now, or before its node was deleted by another change. */
-export interface Unseen {
+export interface HiddenWrite {
   readonly id: number
   readonly before?: ChangeId
 }
@@ -57,17 +57,21 @@ export function visibleZooKeeper(config: VisibleZooKeeperConfig): Model<VisibleZ
     initial: initialState(config),
     components,
     actions: [
-      actionOf<Sent>("Sends", sends),
-      actionOf<Way<Received>>("Receives", (state, { line, way }) => waysAfterAnswer(state, line)(way)),
-      actionOf<Sent>("LosesAnswer", losesAnswer),
-      actionOf<Way<Told>>("Notified", (state, { line, way }) => waysAfterNotice(state, line)(way)),
-      actionOf<{ readonly client: string }>("ChangesServer", (state, { client }) => moved(state, client)),
-      actionOf<{ readonly client: string }>("Expires", (state, { client }) => expired(state, client)),
-      actionOf<Unseen>("TakesEffect", takesEffect),
-      actionOf<{ readonly from: ZnodePath; readonly to: ZnodePath }>("GetsName", (state, { from, to }) =>
-        named(state, from, to),
+      actionOf<SentTreeRequest>("Sends", sendRequest),
+      actionOf<LineExplanation<ReceivedTreeResponse>>("Receives", (state, { line, way }) =>
+        successorsOfResponse(state, line)(way),
       ),
-      actionOf<string>("SessionEnds", sessionEnded),
+      actionOf<SentTreeRequest>("LosesAnswer", loseResponse),
+      actionOf<LineExplanation<ClientNotification>>("Notified", (state, { line, way }) =>
+        successorsOfNotification(state, line)(way),
+      ),
+      actionOf<{ readonly client: string }>("ChangesServer", (state, { client }) => changeServer(state, client)),
+      actionOf<{ readonly client: string }>("Expires", (state, { client }) => expireSession(state, client)),
+      actionOf<HiddenWrite>("TakesEffect", takesEffect),
+      actionOf<{ readonly from: ZnodePath; readonly to: ZnodePath }>("GetsName", (state, { from, to }) =>
+        assignName(state, from, to),
+      ),
+      actionOf<string>("SessionEnds", endSession),
     ],
   }
 }
@@ -76,21 +80,23 @@ const actionOf = <C>(name: string, after: (state: VisibleZooKeeper, choice: C) =
   functionAction<VisibleZooKeeper, C>(name, "protocol", [], after)
 
 /** The states after a response, one for each moment at which a server can have given it. */
-export const waysAfterAnswer = remembering<Received>((state, received) => {
+export const successorsOfResponse = memoizeLast<ReceivedTreeResponse>((state, received) => {
   const request = requestOf(state, received)
-  return request === undefined ? [] : answered(state, request, received.answer)
+  return request === undefined ? [] : applyResponse(state, request, received.answer)
 })
 
 /** The states after the event of a watch, one for each change that it can have announced. */
-export const waysAfterNotice = remembering<Told>((state, { client, notice }) => notified(state, client, notice))
+export const successorsOfNotification = memoizeLast<ClientNotification>((state, { client, notice }) =>
+  applyNotification(state, client, notice),
+)
 
-const canChange = ({ operation, change }: Request): boolean =>
+const canChange = ({ operation, change }: VisibleRequest): boolean =>
   change === undefined && (operation.f === "close" || writesOf(operation).length > 0)
 
-function takesEffect(state: VisibleZooKeeper, { id, before }: Unseen): VisibleZooKeeper | undefined {
+function takesEffect(state: VisibleZooKeeper, { id, before }: HiddenWrite): VisibleZooKeeper | undefined {
   const request = [...state.open, ...state.lost].find((one) => one.id === id)
   if (request === undefined || !canChange(request)) return undefined
-  const changed = before === undefined ? changedBy(state, request) : changedBefore(state, request, before)
+  const changed = before === undefined ? applyWrite(state, request) : applyWriteBefore(state, request, before)
   if (changed === undefined) return undefined
   const { state: next, change, results } = changed
   return {
@@ -101,7 +107,7 @@ function takesEffect(state: VisibleZooKeeper, { id, before }: Unseen): VisibleZo
 }
 
 /** Nobody will know what became of a request. */
-function losesAnswer(state: VisibleZooKeeper, sent: Sent): VisibleZooKeeper | undefined {
+function loseResponse(state: VisibleZooKeeper, sent: SentTreeRequest): VisibleZooKeeper | undefined {
   const request = requestOf(state, sent)
   if (request === undefined) return undefined
   const open = state.open.filter((one) => one !== request)

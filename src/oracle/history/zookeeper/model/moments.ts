@@ -1,27 +1,27 @@
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import { type Facts, meets, merged, type Need, withDates } from "./facts.ts"
+import { meets, mergePreconditions, type NodeFacts, type NodePrecondition, withDates } from "./facts.ts"
 import { withNodes } from "./nodes.ts"
-import { type ChangeId, isAfter, join, type Order, type Place, placeAfter, withLater } from "./order.ts"
+import { type ChangeId, type ChangeOrder, isAfter, join, type OrderPosition, placeAfter, withLater } from "./order.ts"
 import { mayChange, withoutReaders, withReader } from "./readers.ts"
-import { type Node, newestOf, nodeAt, type VisibleZooKeeper } from "./state.ts"
+import { newestOf, nodeAt, type VisibleNode, type VisibleZooKeeper } from "./state.ts"
 
 /** A moment at which some facts held, and what it adds to what is known. */
-export interface Moment {
-  readonly at: Place
+export interface ReadMoment {
+  readonly at: OrderPosition
   /** Changes that came before, because they began one of the facts. */
   readonly after: readonly ChangeId[]
   /** Changes that came later, because they end one of the facts. */
   readonly later: readonly ChangeId[]
-  readonly learned: readonly { readonly path: ZnodePath; readonly index: number; readonly facts: Facts }[]
+  readonly learned: readonly { readonly path: ZnodePath; readonly index: number; readonly facts: NodeFacts }[]
   /** Nodes that were seen, each in some version. Whatever ended that comes later too. */
-  readonly seen: readonly { readonly need: Need; readonly index: number }[]
+  readonly seen: readonly { readonly precondition: NodePrecondition; readonly index: number }[]
 }
 
 /** One way in which a node can meet a precondition: with these of its versions. */
 interface Run {
   readonly from: ChangeId
   readonly to: ChangeId | undefined
-  readonly learned: Moment["learned"]
+  readonly learned: ReadMoment["learned"]
   /** The last of these versions. */
   readonly index: number
 }
@@ -30,37 +30,37 @@ interface Run {
  * All moments, not before a place, at which these preconditions were met. With `isExact`, each version of a node is a moment of
  * its own, even if others meet the precondition too.
  */
-export function* momentsOf(
+export function* findMoments(
   state: VisibleZooKeeper,
-  at: Place,
-  needs: readonly Need[],
+  at: OrderPosition,
+  preconditions: readonly NodePrecondition[],
   isExact = false,
-): Iterable<Moment> {
-  const all = merged(needs)
-  if (all !== undefined) yield* extended(state, { at, after: [], later: [], learned: [], seen: [] }, all, isExact)
+): Iterable<ReadMoment> {
+  const all = mergePreconditions(preconditions)
+  if (all !== undefined) yield* extendMoment(state, { at, after: [], later: [], learned: [], seen: [] }, all, isExact)
 }
 
-function* extended(
+function* extendMoment(
   state: VisibleZooKeeper,
-  moment: Moment,
-  [need, ...rest]: readonly Need[],
+  moment: ReadMoment,
+  [precondition, ...rest]: readonly NodePrecondition[],
   isExact: boolean,
-): Iterable<Moment> {
+): Iterable<ReadMoment> {
   const { order } = state
-  if (need === undefined) {
+  if (precondition === undefined) {
     if (!moment.later.some((id) => isAfter(order, moment.at, id))) yield moment
     return
   }
-  for (const { from, to, learned, index } of runsOf(nodeAt(state, need.path), need, isExact)) {
+  for (const { from, to, learned, index } of findRuns(nodeAt(state, precondition.path), precondition, isExact)) {
     if (to !== undefined && isAfter(order, moment.at, to)) continue
-    yield* extended(
+    yield* extendMoment(
       state,
       {
         at: join(order, moment.at, placeAfter(order, from)),
         after: [...moment.after, from],
         later: to === undefined ? moment.later : [...moment.later, to],
         learned: [...moment.learned, ...learned],
-        seen: [...moment.seen, { need, index }],
+        seen: [...moment.seen, { precondition, index }],
       },
       rest,
       isExact,
@@ -69,14 +69,15 @@ function* extended(
 }
 
 /** Versions next to each other that meet a precondition. A version of which something must be learned stands alone. */
-function* runsOf({ versions }: Node, need: Need, isExact: boolean): Iterable<Run> {
+function* findRuns({ versions }: VisibleNode, precondition: NodePrecondition, isExact: boolean): Iterable<Run> {
   for (let index = 0; index < versions.length; index += 1) {
-    const { by: from, facts } = versions[index] as Node["versions"][number]
-    const fits = meets(facts, need)
+    const { by: from, facts } = versions[index] as VisibleNode["versions"][number]
+    const fits = meets(facts, precondition)
     if (fits === "no") continue
     if (fits === "yes" && !isExact)
-      while (index + 1 < versions.length && meets(versions[index + 1]?.facts ?? {}, need) === "yes") index += 1
-    const learned = fits === "yes" ? [] : [{ path: need.path, index, facts: { ...facts, ...need.facts } }]
+      while (index + 1 < versions.length && meets(versions[index + 1]?.facts ?? {}, precondition) === "yes") index += 1
+    const learned =
+      fits === "yes" ? [] : [{ path: precondition.path, index, facts: { ...facts, ...precondition.facts } }]
     yield { from, to: versions[index + 1]?.by, learned, index }
   }
 }
@@ -84,22 +85,22 @@ function* runsOf({ versions }: Node, need: Need, isExact: boolean): Iterable<Run
 /** Adds what a moment says to what is known. Undefined if that is impossible. */
 export function withMoment(
   state: VisibleZooKeeper,
-  { at, later, learned, seen }: Moment,
+  { at, later, learned, seen }: ReadMoment,
 ): VisibleZooKeeper | undefined {
-  let order: Order | undefined = state.order
+  let order: ChangeOrder | undefined = state.order
   for (const id of later) order = order && withLater(order, id, at)
   for (const { facts } of learned) order = withDates(order, facts)
   if (order === undefined) return undefined
-  const changed: Record<ZnodePath, Node> = {}
+  const changed: Record<ZnodePath, VisibleNode> = {}
   for (const { path, index, facts } of learned) {
     const node = changed[path] ?? nodeAt(state, path)
     const version = node.versions[index] ?? newestOf(node)
     changed[path] = { ...node, versions: node.versions.with(index, { ...version, facts }) }
   }
-  for (const { need, index } of seen) {
-    const node = changed[need.path] ?? nodeAt(state, need.path)
-    changed[need.path] = mayChange(state, need.path)
-      ? withReader(order, node, need, at, index)
+  for (const { precondition, index } of seen) {
+    const node = changed[precondition.path] ?? nodeAt(state, precondition.path)
+    changed[precondition.path] = mayChange(state, precondition.path)
+      ? withReader(order, node, precondition, at, index)
       : withoutReaders(order, node)
   }
   return { ...state, order, nodes: withNodes(state.nodes, changed) }

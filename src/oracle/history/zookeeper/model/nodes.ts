@@ -1,18 +1,18 @@
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import type { Node } from "./state.ts"
+import type { VisibleNode } from "./state.ts"
 
 /**
  * Nodes by path, sorted. Nearly every line of a history changes one of them, and copies of arrays take far less time than copies
  * of large records.
  */
-export interface Nodes {
+export interface VisibleNodes {
   readonly paths: readonly ZnodePath[]
-  readonly items: readonly Node[]
+  readonly items: readonly VisibleNode[]
 }
 
-export function nodesOf(all: Readonly<Record<ZnodePath, Node>>): Nodes {
+export function createNodes(all: Readonly<Record<ZnodePath, VisibleNode>>): VisibleNodes {
   const paths = Object.keys(all).sort()
-  return { paths, items: paths.map((path) => all[path] as Node) }
+  return { paths, items: paths.map((path) => all[path] as VisibleNode) }
 }
 
 /** The first index in a sorted list whose path does not come before this one. */
@@ -27,16 +27,16 @@ export function firstNotBelow(paths: readonly ZnodePath[], path: ZnodePath): num
   return from
 }
 
-export function nodeIn(nodes: Nodes, path: ZnodePath): Node | undefined {
+export function nodeIn(nodes: VisibleNodes, path: ZnodePath): VisibleNode | undefined {
   const index = firstNotBelow(nodes.paths, path)
   return nodes.paths[index] === path ? nodes.items[index] : undefined
 }
 
 /** The nodes with some of them replaced or added. */
-export function withNodes(nodes: Nodes, changed: Readonly<Record<ZnodePath, Node>>): Nodes {
+export function withNodes(nodes: VisibleNodes, changed: Readonly<Record<ZnodePath, VisibleNode>>): VisibleNodes {
   let { paths, items } = nodes
   for (const path in changed) {
-    const node = changed[path] as Node
+    const node = changed[path] as VisibleNode
     const index = firstNotBelow(paths, path)
     if (paths[index] !== path) {
       paths = paths.toSpliced(index, 0, path)
@@ -46,14 +46,14 @@ export function withNodes(nodes: Nodes, changed: Readonly<Record<ZnodePath, Node
   return items === nodes.items ? nodes : { paths, items }
 }
 
-export function withoutNode(nodes: Nodes, path: ZnodePath): Nodes {
+export function withoutNode(nodes: VisibleNodes, path: ZnodePath): VisibleNodes {
   const index = firstNotBelow(nodes.paths, path)
   if (nodes.paths[index] !== path) return nodes
   return { paths: nodes.paths.toSpliced(index, 1), items: nodes.items.toSpliced(index, 1) }
 }
 
 /** The paths that begin like this. */
-export function pathsFrom(nodes: Nodes, start: string): readonly ZnodePath[] {
+export function pathsFrom(nodes: VisibleNodes, start: string): readonly ZnodePath[] {
   const found: ZnodePath[] = []
   for (let index = firstNotBelow(nodes.paths, start); nodes.paths[index]?.startsWith(start) === true; index += 1)
     found.push(nodes.paths[index] as ZnodePath)

@@ -1,10 +1,10 @@
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
-import { join, type Order, placeAfter, withHappened, withLater, withZxid } from "./order.ts"
-import { type Client, clientOf, type VisibleZooKeeper, type Watch, withClient } from "./state.ts"
-import { triggersOf } from "./watches.ts"
+import { type ChangeOrder, join, placeAfter, withHappened, withLater, withZxid } from "./order.ts"
+import { clientOf, type VisibleClient, type VisibleWatch, type VisibleZooKeeper, withClient } from "./state.ts"
+import { findTriggers } from "./watches.ts"
 
 /** An event that the store sends to a client. */
-export interface Notice {
+export interface RecordedNotification {
   readonly type: ZkWatchEvent["type"]
   readonly path: string
   /** The zxid of the change, which only newer servers tell. */
@@ -12,7 +12,11 @@ export interface Notice {
 }
 
 /** All states after a client has received the event of a watch. */
-export function* notified(state: VisibleZooKeeper, name: string, notice: Notice): Iterable<VisibleZooKeeper> {
+export function* applyNotification(
+  state: VisibleZooKeeper,
+  name: string,
+  notice: RecordedNotification,
+): Iterable<VisibleZooKeeper> {
   if (!state.tellsWatches) {
     yield state
     return
@@ -32,15 +36,15 @@ export function* notified(state: VisibleZooKeeper, name: string, notice: Notice)
 function* firedBy(
   state: VisibleZooKeeper,
   name: string,
-  client: Client,
-  watch: Watch,
-  { type, zxid }: Notice,
+  client: VisibleClient,
+  watch: VisibleWatch,
+  { type, zxid }: RecordedNotification,
 ): Iterable<VisibleZooKeeper> {
-  const triggers = triggersOf(state, watch)
+  const triggers = findTriggers(state, watch)
   const now = { ...state.order.now, answers: state.order.now.answers + 1 }
   for (const { by, type: fires } of triggers) {
     if (fires !== type) continue
-    let order: Order | undefined = withHappened({ ...state.order, now }, [by], {
+    let order: ChangeOrder | undefined = withHappened({ ...state.order, now }, [by], {
       ...now,
       zxid: Number.MAX_SAFE_INTEGER,
     })
@@ -55,5 +59,5 @@ function* firedBy(
 }
 
 /** The watches that a client removes when an event arrives. */
-export const isUsedUp = (watch: Pick<Watch, "kind" | "path">, { type, path }: Notice): boolean =>
+export const isUsedUp = (watch: Pick<VisibleWatch, "kind" | "path">, { type, path }: RecordedNotification): boolean =>
   watch.path === path && (type === "NodeDeleted" || (watch.kind === "child") === (type === "NodeChildrenChanged"))

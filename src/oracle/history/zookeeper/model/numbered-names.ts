@@ -1,21 +1,21 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 import { nodeIn, pathsFrom, withNodes, withoutNode } from "./nodes.ts"
-import { type Order, placeAfter, withLater } from "./order.ts"
-import { childrenOf, newestOf, nodeAt, type Version, type VisibleZooKeeper } from "./state.ts"
+import { type ChangeOrder, placeAfter, withLater } from "./order.ts"
+import { childrenOf, type NodeVersion, newestOf, nodeAt, type VisibleZooKeeper } from "./state.ts"
 
 /** The name of a sequential node until somebody has seen its number. It is no path that ZooKeeper allows. */
-export const unnamed = (path: ZnodePath, id: number, index: number): ZnodePath => `${path}\0${id}.${index}`
+export const placeholderName = (path: ZnodePath, id: number, index: number): ZnodePath => `${path}\0${id}.${index}`
 
 /** The unnamed nodes that may turn out to be this one. */
-export function namelessLike({ nodes }: VisibleZooKeeper, path: ZnodePath): readonly ZnodePath[] {
-  if (numberIn(path) === undefined) return []
+export function findUnnamed({ nodes }: VisibleZooKeeper, path: ZnodePath): readonly ZnodePath[] {
+  if (parseSequenceNumber(path) === undefined) return []
   const start = path.slice(0, -10)
   return pathsFrom(nodes, `${start}\0`)
 }
 
 /** The state after somebody has seen the name of a sequential node. Undefined if it cannot have that name. */
-export function named(state: VisibleZooKeeper, from: ZnodePath, to: ZnodePath): VisibleZooKeeper | undefined {
+export function assignName(state: VisibleZooKeeper, from: ZnodePath, to: ZnodePath): VisibleZooKeeper | undefined {
   const node = nodeIn(state.nodes, from)
   const created = node?.versions.find(({ facts }) => facts.exists)
   const before = nodeAt(state, to)
@@ -29,19 +29,23 @@ export function named(state: VisibleZooKeeper, from: ZnodePath, to: ZnodePath): 
 }
 
 /** The number in the name of a sequential node, if the name ends with one. */
-export const numberIn = (path: ZnodePath): number | undefined =>
+export const parseSequenceNumber = (path: ZnodePath): number | undefined =>
   /\d{10}$/.test(path) ? Number(path.slice(-10)) : undefined
 
 /**
  * The parent counts its children, also those that were deleted since. So the numbers in their names have the order in which
  * they were created. Undefined where that contradicts what is known.
  */
-export function withNumber(state: VisibleZooKeeper, path: ZnodePath, { by, facts }: Version): Order | undefined {
-  const number = numberIn(path)
-  let order: Order | undefined = state.order
+export function withNumber(
+  state: VisibleZooKeeper,
+  path: ZnodePath,
+  { by, facts }: NodeVersion,
+): ChangeOrder | undefined {
+  const number = parseSequenceNumber(path)
+  let order: ChangeOrder | undefined = state.order
   if (number === undefined || facts.numberedIn === undefined) return order
   for (const sibling of childrenOf(state, parentOf(path))) {
-    const other = numberIn(sibling)
+    const other = parseSequenceNumber(sibling)
     if (other === undefined || sibling.includes("\0")) continue
     for (const {
       facts: { numberedIn, dates },

@@ -1,7 +1,7 @@
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
 
 /** An operation that can change the tree. A field that is absent was not recorded, and version -1 matches any version. */
-export type Write =
+export type VisibleTreeWrite =
   | {
       readonly f: "create"
       readonly path: ZnodePath
@@ -14,7 +14,7 @@ export type Write =
   | { readonly f: "check"; readonly path: ZnodePath; readonly version?: number }
 
 /** `final` marks a read after everything has healed, which sees all changes that had happened before it. */
-export interface Read {
+export interface VisibleTreeRead {
   readonly f: "get" | "exists" | "children"
   readonly path: ZnodePath
   readonly watch?: boolean
@@ -22,17 +22,17 @@ export interface Read {
 }
 
 /** What a client can request. `expire` is the end of a session that its client has not requested. */
-export type Operation =
-  | Write
-  | Read
-  | { readonly f: "multi"; readonly operations: readonly Write[] }
+export type VisibleTreeOperation =
+  | VisibleTreeWrite
+  | VisibleTreeRead
+  | { readonly f: "multi"; readonly operations: readonly VisibleTreeWrite[] }
   | { readonly f: "sync" | "connect" | "close" | "expire" }
 
 /** Errors that say something about the tree. */
 export type TreeError = "NoNode" | "NodeExists" | "BadVersion" | "NotEmpty" | "NoChildrenForEphemerals"
 
 /** What a response says about a node. */
-export interface Shown {
+export interface ObservedNodeFields {
   readonly value?: unknown
   readonly version?: number
   readonly czxid?: number
@@ -46,7 +46,7 @@ export interface Shown {
 }
 
 /** A response, as far as it was recorded. */
-export interface Answer {
+export interface VisibleTreeResponse {
   readonly error?: TreeError | "other"
   /** The last zxid that the server had applied. For a write, this is its own. */
   readonly zxid?: number
@@ -54,8 +54,8 @@ export interface Answer {
   /** The path of a new node. For a sequential one it includes the number. */
   readonly path?: ZnodePath
   readonly children?: readonly string[]
-  readonly node?: Shown
-  readonly results?: readonly Pick<Answer, "path" | "node">[]
+  readonly node?: ObservedNodeFields
+  readonly results?: readonly Pick<VisibleTreeResponse, "path" | "node">[]
   readonly session?: SessionName
 }
 
@@ -69,17 +69,19 @@ export const isSameSession = (a: SessionName | undefined, b: SessionName | undef
   a !== undefined && b !== undefined && (a.id ?? a.name) === (b.id ?? b.name)
 
 /** Whether a response says that a node does not exist. */
-export const isMissing = ({ error, exists }: Answer): boolean => error === "NoNode" || exists === false
+export const isMissing = ({ error, exists }: VisibleTreeResponse): boolean => error === "NoNode" || exists === false
 
 /** What a response says about each of the writes of its request. */
-export const resultsOf = ({ f }: Operation, answer: Answer): NonNullable<Answer["results"]> =>
-  f === "multi" ? (answer.results ?? []) : [answer]
+export const resultsOf = (
+  { f }: VisibleTreeOperation,
+  response: VisibleTreeResponse,
+): NonNullable<VisibleTreeResponse["results"]> => (f === "multi" ? (response.results ?? []) : [response])
 
-export const isRead = (operation: Operation): operation is Read =>
+export const isRead = (operation: VisibleTreeOperation): operation is VisibleTreeRead =>
   operation.f === "get" || operation.f === "exists" || operation.f === "children"
 
 /** The operations of a request that can change the tree. They take effect together or not at all. */
-export function writesOf(operation: Operation): readonly Write[] {
+export function writesOf(operation: VisibleTreeOperation): readonly VisibleTreeWrite[] {
   if (operation.f === "multi") return operation.operations
   return operation.f === "create" || operation.f === "set" || operation.f === "delete" || operation.f === "check"
     ? [operation]

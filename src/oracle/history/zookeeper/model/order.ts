@@ -2,7 +2,7 @@
 export type ChangeId = number
 
 /** How far a history has come: how many responses clients have received, and the newest zxid in any of them. */
-export interface Clock {
+export interface HistoryClock {
   readonly answers: number
   readonly zxid: number
 }
@@ -11,16 +11,16 @@ export interface Clock {
  * A place in the order of all changes. It lies after everything that had happened by `clock`, and after the changes in
  * `also`. Whether other changes come before it is unknown.
  */
-export interface Place {
-  readonly clock: Clock
+export interface OrderPosition {
+  readonly clock: HistoryClock
   readonly also: readonly ChangeId[]
 }
 
 /** A change of the tree, and what is certain about its place. */
-export interface Change extends Place {
+export interface OrderedChange extends OrderPosition {
   readonly id: ChangeId
   /** It had happened by then. */
-  readonly by: Clock
+  readonly by: HistoryClock
 }
 
 /**
@@ -28,33 +28,36 @@ export interface Change extends Place {
  * that write at the same time do not learn whose change came first. So this is a partial order. It stays free of cycles,
  * and then a total order exists that explains everything.
  */
-export interface Order {
-  readonly now: Clock
+export interface ChangeOrder {
+  readonly now: HistoryClock
   /** By number. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly OrderedChange[]
 }
 
-const never: Clock = { answers: Number.MAX_SAFE_INTEGER, zxid: Number.MAX_SAFE_INTEGER }
+const never: HistoryClock = { answers: Number.MAX_SAFE_INTEGER, zxid: Number.MAX_SAFE_INTEGER }
 
 /** The place before all changes that a history can show. */
-export const start: Place = { clock: { answers: 0, zxid: 0 }, also: [] }
+export const start: OrderPosition = { clock: { answers: 0, zxid: 0 }, also: [] }
 
-export const noOrder: Order = { now: start.clock, changes: [] }
+export const noOrder: ChangeOrder = { now: start.clock, changes: [] }
 
-export const latest = (a: Clock, b: Clock): Clock => ({
+export const latest = (a: HistoryClock, b: HistoryClock): HistoryClock => ({
   answers: Math.max(a.answers, b.answers),
   zxid: Math.max(a.zxid, b.zxid),
 })
 
-const earliest = (a: Clock, b: Clock): Clock => ({
+const earliest = (a: HistoryClock, b: HistoryClock): HistoryClock => ({
   answers: Math.min(a.answers, b.answers),
   zxid: Math.min(a.zxid, b.zxid),
 })
 
 /** When everything before a change had happened, if the change had happened by some time. Each has a zxid of its own. */
-const justBefore = ({ answers, zxid }: Clock): Clock => ({ answers, zxid: zxid === never.zxid ? zxid : zxid - 1 })
+const justBefore = ({ answers, zxid }: HistoryClock): HistoryClock => ({
+  answers,
+  zxid: zxid === never.zxid ? zxid : zxid - 1,
+})
 
-function indexOf({ changes }: Order, id: ChangeId): number {
+function indexOf({ changes }: ChangeOrder, id: ChangeId): number {
   let from = 0
   let to = changes.length
   while (from < to) {
@@ -65,18 +68,18 @@ function indexOf({ changes }: Order, id: ChangeId): number {
   return from
 }
 
-function changeOf(order: Order, id: ChangeId): Change | undefined {
+function changeOf(order: ChangeOrder, id: ChangeId): OrderedChange | undefined {
   const change = id === 0 ? undefined : order.changes[indexOf(order, id)]
   return change?.id === id ? change : undefined
 }
 
 /** Whether a place certainly lies after a change. */
-export function isAfter(order: Order, place: Place, id: ChangeId): boolean {
+export function isAfter(order: ChangeOrder, place: OrderPosition, id: ChangeId): boolean {
   const change = changeOf(order, id)
   return change === undefined || includes(order, place, id, change.by)
 }
 
-function includes(order: Order, { clock, also }: Place, id: ChangeId, by: Clock): boolean {
+function includes(order: ChangeOrder, { clock, also }: OrderPosition, id: ChangeId, by: HistoryClock): boolean {
   if (by.answers <= clock.answers || by.zxid <= clock.zxid) return true
   for (const other of also) {
     if (other === id) return true
@@ -87,17 +90,17 @@ function includes(order: Order, { clock, also }: Place, id: ChangeId, by: Clock)
 }
 
 /** The place after a change and everything before it. */
-export function placeAfter(order: Order, id: ChangeId): Place {
+export function placeAfter(order: ChangeOrder, id: ChangeId): OrderPosition {
   const change = changeOf(order, id)
   return change === undefined ? start : { clock: clockAfter(change), also: [id] }
 }
 
 /** The zxid of a change is known as soon as it came after one zxid and by the next. */
-const clockAfter = ({ clock, by }: Change): Clock =>
+const clockAfter = ({ clock, by }: OrderedChange): HistoryClock =>
   by.zxid === clock.zxid + 1 ? { answers: clock.answers, zxid: by.zxid } : clock
 
 /** The place after two others. */
-export function join(order: Order, a: Place, b: Place): Place {
+export function join(order: ChangeOrder, a: OrderPosition, b: OrderPosition): OrderPosition {
   if (b.also.length === 0 && b.clock.answers <= a.clock.answers && b.clock.zxid <= a.clock.zxid) return a
   let clock = latest(a.clock, b.clock)
   const both = [...new Set([...a.also, ...b.also])]
@@ -107,14 +110,14 @@ export function join(order: Order, a: Place, b: Place): Place {
   return isSame(a, clock, also) ? a : { clock, also }
 }
 
-const isSame = (place: Place, clock: Clock, also: readonly ChangeId[]): boolean =>
+const isSame = (place: OrderPosition, clock: HistoryClock, also: readonly ChangeId[]): boolean =>
   place.clock.answers === clock.answers &&
   place.clock.zxid === clock.zxid &&
   place.also.length === also.length &&
   place.also.every((id, index) => id === also[index])
 
 /** The best known lower bound for the clock at a place. */
-export function clockBefore(order: Order, { clock, also }: Place): Clock {
+export function clockBefore(order: ChangeOrder, { clock, also }: OrderPosition): HistoryClock {
   let sum = clock
   for (const id of also) {
     const change = changeOf(order, id)
@@ -124,28 +127,28 @@ export function clockBefore(order: Order, { clock, also }: Place): Clock {
 }
 
 /** Adds a change at a place. */
-export const withChange = (order: Order, id: ChangeId, { clock, also }: Place): Order => ({
+export const withChange = (order: ChangeOrder, id: ChangeId, { clock, also }: OrderPosition): ChangeOrder => ({
   ...order,
   changes: order.changes.toSpliced(indexOf(order, id), 0, { id, clock, also, by: never }),
 })
 
-const replaced = (order: Order, change: Change): Order => ({
+const replaceChange = (order: ChangeOrder, change: OrderedChange): ChangeOrder => ({
   ...order,
   changes: order.changes.with(indexOf(order, change.id), change),
 })
 
 /** Notes that a change came after a place. Undefined where that contradicts what is known. */
-export function withLater(order: Order, id: ChangeId, place: Place): Order | undefined {
+export function withLater(order: ChangeOrder, id: ChangeId, place: OrderPosition): ChangeOrder | undefined {
   const change = changeOf(order, id)
   if (change === undefined) return order
   if (isAfter(order, place, id)) return undefined
   const { clock, also } = join(order, change, place)
   if (clock === change.clock && also === change.also) return order
-  return withHappened(replaced(order, { ...change, clock, also }), also, justBefore(change.by))
+  return withHappened(replaceChange(order, { ...change, clock, also }), also, justBefore(change.by))
 }
 
 /** Notes that changes had happened by some time. Undefined where that contradicts what is known. */
-export function withHappened(order: Order, ids: readonly ChangeId[], by: Clock): Order | undefined {
+export function withHappened(order: ChangeOrder, ids: readonly ChangeId[], by: HistoryClock): ChangeOrder | undefined {
   let next = order
   for (const id of ids) {
     const change = changeOf(next, id)
@@ -153,7 +156,7 @@ export function withHappened(order: Order, ids: readonly ChangeId[], by: Clock):
     const known = { ...change, by: earliest(change.by, by) }
     const after = clockBefore(next, change)
     if (known.by.zxid <= after.zxid || known.by.answers <= after.answers) return undefined
-    const before = withHappened(replaced(next, known), change.also, justBefore(known.by))
+    const before = withHappened(replaceChange(next, known), change.also, justBefore(known.by))
     if (before === undefined) return undefined
     next = before
   }
@@ -161,16 +164,16 @@ export function withHappened(order: Order, ids: readonly ChangeId[], by: Clock):
 }
 
 /** Notes the zxid of a change. Undefined where that contradicts what is known. */
-export function withZxid(order: Order, id: ChangeId, zxid: number): Order | undefined {
+export function withZxid(order: ChangeOrder, id: ChangeId, zxid: number): ChangeOrder | undefined {
   const change = changeOf(order, id)
   if (change === undefined || (change.by.zxid === zxid && change.clock.zxid === zxid - 1)) return order
   if (zxid <= clockBefore(order, change).zxid || zxid > change.by.zxid) return undefined
   if (order.changes.some(({ clock, by }) => by.zxid === zxid && clock.zxid === zxid - 1)) return undefined
   const clock = { ...change.clock, zxid: zxid - 1 }
-  const dated = replaced(order, { ...change, clock, by: { ...change.by, zxid } })
+  const dated = replaceChange(order, { ...change, clock, by: { ...change.by, zxid } })
   return withHappened(dated, change.also, justBefore({ ...never, zxid }))
 }
 
 /** Whether a change had certainly happened by some time. */
-export const hasHappened = (order: Order, id: ChangeId, answers: number): boolean =>
+export const hasHappened = (order: ChangeOrder, id: ChangeId, answers: number): boolean =>
   (changeOf(order, id)?.by ?? start.clock).answers <= answers

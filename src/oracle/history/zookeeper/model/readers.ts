@@ -1,11 +1,19 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import { isAboutData, type Need } from "./facts.ts"
+import { isAboutData, type NodePrecondition } from "./facts.ts"
 import { nodeIn, withNodes } from "./nodes.ts"
 import { writesOf } from "./operations.ts"
-import { hasHappened, join, type Order, type Place, start } from "./order.ts"
-import { mappedItems, withFields } from "./sharing.ts"
-import { clientOf, type Node, newestOf, nodeAt, type Request, type VisibleZooKeeper, withClient } from "./state.ts"
+import { type ChangeOrder, hasHappened, join, type OrderPosition, start } from "./order.ts"
+import { mapItems, withFields } from "./sharing.ts"
+import {
+  clientOf,
+  newestOf,
+  nodeAt,
+  type VisibleNode,
+  type VisibleRequest,
+  type VisibleZooKeeper,
+  withClient,
+} from "./state.ts"
 
 /**
  * Who has seen a node matters for writes that were sent before. A later write comes after all that its client can know of. So
@@ -14,8 +22,14 @@ import { clientOf, type Node, newestOf, nodeAt, type Request, type VisibleZooKee
  */
 
 /** Notes that whatever ended a version of a node comes after somebody who has seen it. */
-export function withReader(order: Order, node: Node, need: Need, at: Place, index = node.versions.length - 1): Node {
-  if (!isAboutData(need))
+export function withReader(
+  order: ChangeOrder,
+  node: VisibleNode,
+  precondition: NodePrecondition,
+  at: OrderPosition,
+  index = node.versions.length - 1,
+): VisibleNode {
+  if (!isAboutData(precondition))
     return index + 1 < node.versions.length ? node : withFields(node, { found: join(order, node.found, at) })
   const version = node.versions[index] ?? newestOf(node)
   const seen = join(order, version.seen ?? start, at)
@@ -29,12 +43,12 @@ export const mayChange = (state: VisibleZooKeeper, path: ZnodePath): boolean =>
   isWrittenBy(state.open, path) ||
   isWrittenBy(state.lost, path)
 
-const isWrittenBy = (all: readonly Request[], path: ZnodePath): boolean =>
+const isWrittenBy = (all: readonly VisibleRequest[], path: ZnodePath): boolean =>
   all.some(({ operation, change }) => change === undefined && writesOf(operation).some((write) => write.path === path))
 
 /** Forgets who has seen a node, as far as every later change comes after that anyway. */
-export function withoutReaders(order: Order, node: Node): Node {
-  const versions = mappedItems(node.versions, (version) => {
+export function withoutReaders(order: ChangeOrder, node: VisibleNode): VisibleNode {
+  const versions = mapItems(node.versions, (version) => {
     if (version.seen === undefined || !isOver(order, version.seen)) return version
     const { seen: _, ...rest } = version
     return rest
@@ -43,11 +57,15 @@ export function withoutReaders(order: Order, node: Node): Node {
 }
 
 /** Whether a place lies before everything that is requested from now on. */
-const isOver = (order: Order, { also }: Place): boolean => also.every((id) => hasHappened(order, id, order.now.answers))
+const isOver = (order: ChangeOrder, { also }: OrderPosition): boolean =>
+  also.every((id) => hasHappened(order, id, order.now.answers))
 
 /** The state after a response to a write, without what mattered for that write only. */
-export function withoutReadersFor(state: VisibleZooKeeper, { operation, client: name }: Request): VisibleZooKeeper {
-  const changed: Record<ZnodePath, Node> = {}
+export function withoutReadersFor(
+  state: VisibleZooKeeper,
+  { operation, client: name }: VisibleRequest,
+): VisibleZooKeeper {
+  const changed: Record<ZnodePath, VisibleNode> = {}
   for (const write of writesOf(operation))
     for (const path of [write.path, parentOf(write.path)]) {
       const node = nodeIn(state.nodes, path)

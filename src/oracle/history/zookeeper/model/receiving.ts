@@ -1,15 +1,15 @@
-import { type ChangeId, clockBefore, join, latest, type Place, withHappened, withLater } from "./order.ts"
+import { type ChangeId, clockBefore, join, latest, type OrderPosition, withHappened, withLater } from "./order.ts"
 import { clientOf, type VisibleZooKeeper, withClient } from "./state.ts"
-import { isUncertain, triggersOf } from "./watches.ts"
+import { findTriggers, isUncertain } from "./watches.ts"
 
 /**
  * The state after a client has received a response from a server that had come to a place, if that can be. `shown` are changes
  * that the response shows, and `zxid` is the last that the server had applied.
  */
-export function receiving(
+export function receiveResponse(
   state: VisibleZooKeeper,
   name: string,
-  place: Place,
+  place: OrderPosition,
   shown: readonly ChangeId[],
   zxid: number | undefined,
 ): VisibleZooKeeper | undefined {
@@ -30,6 +30,6 @@ export function receiving(
 /** The changes that a client cannot have seen: those that its watches must announce first, and the end of its session. */
 function unseenBy(state: VisibleZooKeeper, name: string): readonly number[] {
   const { watches, end } = clientOf(state, name)
-  const announced = watches.filter((watch) => !isUncertain(watch)).flatMap((watch) => triggersOf(state, watch))
+  const announced = watches.filter((watch) => !isUncertain(watch)).flatMap((watch) => findTriggers(state, watch))
   return [...announced.map(({ by }) => by), ...(end === undefined ? [] : [end])]
 }

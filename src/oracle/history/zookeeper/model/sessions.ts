@@ -1,16 +1,18 @@
-import { changedBy } from "./changes.ts"
+import { applyWrite } from "./changes.ts"
 import { isSameSession, type SessionName } from "./operations.ts"
 import { start, withHappened, withLater } from "./order.ts"
-import { clientOf, newestOf, type Request, sessionOf, type VisibleZooKeeper, withClient } from "./state.ts"
+import { clientOf, newestOf, sessionOf, type VisibleRequest, type VisibleZooKeeper, withClient } from "./state.ts"
 
 /** The state after a client has connected. If the number of the session is new, or unknown, the session is new. */
-export function connected(
+export function connect(
   state: VisibleZooKeeper,
-  { client: name, since }: Request,
+  { client: name, since }: VisibleRequest,
   session: SessionName | undefined,
 ): VisibleZooKeeper {
   const client = clientOf(state, name)
-  const next = isSameSession(session, client.sessionName) ? moved(state, name) : withNewSession(state, name, since)
+  const next = isSameSession(session, client.sessionName)
+    ? changeServer(state, name)
+    : withNewSession(state, name, since)
   return withClient(next, name, {
     ...clientOf(next, name),
     tellsConnections: true,
@@ -19,21 +21,21 @@ export function connected(
 }
 
 /** The state after a client has lost its connection or found another server, which may know less than the last one. */
-export function moved(state: VisibleZooKeeper, name: string): VisibleZooKeeper {
+export function changeServer(state: VisibleZooKeeper, name: string): VisibleZooKeeper {
   const client = clientOf(state, name)
   const watches = client.watches.map((watch) => ({ ...watch, isLoose: true }))
   return withClient(state, name, { ...client, at: client.answered, watches, tellsConnections: true })
 }
 
 /** The state after a session has ended. Its client need not know yet, or has forgotten it. Undefined if it had ended before. */
-export function sessionEnded(state: VisibleZooKeeper, session: string): VisibleZooKeeper | undefined {
+export function endSession(state: VisibleZooKeeper, session: string): VisibleZooKeeper | undefined {
   const name = session.slice(0, session.lastIndexOf("/"))
   const client = clientOf(state, name)
   const isCurrent = sessionOf(name, client) === session
   const id = (isCurrent ? client.first : firstNodeOf(state, session)) ?? 0
   if (id === 0 || (isCurrent && client.end !== undefined)) return undefined
   const end = { id: id + 0.5, client: name, session, operation: { f: "expire" }, since: start.clock } as const
-  const ended = changedBy(state, end)
+  const ended = applyWrite(state, end)
   if (ended === undefined || !isCurrent) return ended?.state
   const order = withLater(ended.state.order, end.id, client.at)
   return order && withClient({ ...ended.state, order }, name, { ...clientOf(ended.state, name), end: end.id })
@@ -47,11 +49,11 @@ function firstNodeOf({ nodes }: VisibleZooKeeper, session: string): number | und
 }
 
 /** The state after a client has learnt that its session is over. */
-export function expired(state: VisibleZooKeeper, name: string): VisibleZooKeeper | undefined {
+export function expireSession(state: VisibleZooKeeper, name: string): VisibleZooKeeper | undefined {
   if (state.rules.expiry === "announced") return withNewSession(state, name)
   const { end, first } = clientOf(state, name)
   const ended =
-    end === undefined && first !== undefined ? sessionEnded(state, sessionOf(name, clientOf(state, name))) : state
+    end === undefined && first !== undefined ? endSession(state, sessionOf(name, clientOf(state, name))) : state
   if (ended === undefined) return undefined
   const now = { ...ended.order.now, answers: ended.order.now.answers + 1 }
   const by = { ...now, zxid: Number.MAX_SAFE_INTEGER }

@@ -10,7 +10,7 @@ export function withFields<T extends object>(one: T, changed: Partial<T>): T {
 }
 
 /** A list with each item changed. */
-export function mappedItems<T>(all: readonly T[], change: (one: T) => T): readonly T[] {
+export function mapItems<T>(all: readonly T[], change: (one: T) => T): readonly T[] {
   const next = all.map(change)
   return next.every((one, index) => one === all[index]) ? all : next
 }

@@ -1,12 +1,12 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import type { Facts } from "./facts.ts"
-import { type Nodes, nodeIn, nodesOf, pathsFrom } from "./nodes.ts"
-import { type Operation, type SessionName, writesOf } from "./operations.ts"
-import { type ChangeId, type Clock, noOrder, type Order, type Place, start } from "./order.ts"
+import type { NodeFacts } from "./facts.ts"
+import { createNodes, nodeIn, pathsFrom, type VisibleNodes } from "./nodes.ts"
+import { type SessionName, type VisibleTreeOperation, writesOf } from "./operations.ts"
+import { type ChangeId, type ChangeOrder, type HistoryClock, noOrder, type OrderPosition, start } from "./order.ts"
 
-export interface Rules {
+export interface VisibleZooKeeperRules {
   /**
    * What a client sees after a sync. With `leader`, it sees what the leader had committed that answers. A leader that was
    * replaced and has not noticed answers too. With `barrier`, the client sees everything that had happened.
@@ -19,53 +19,53 @@ export interface Rules {
 }
 
 /** A node from one of its changes to the next. */
-export interface Version {
+export interface NodeVersion {
   readonly by: ChangeId
-  readonly facts: Facts
+  readonly facts: NodeFacts
   /** What the change did to the node. A multi can do several things, and the change of a child does none. */
   readonly events: readonly ZkWatchEvent["type"][]
   /** Whatever ended this version came after this place, because somebody has seen its data there. */
-  readonly seen?: Place
+  readonly seen?: OrderPosition
   /** Whether nothing unseen can have happened between this version and the next. */
   readonly isLast?: true
 }
 
 /** What has become of a node. */
-export interface Node {
+export interface VisibleNode {
   /** Oldest first, and at least one. */
-  readonly versions: readonly Version[]
+  readonly versions: readonly NodeVersion[]
   /** The next change that creates or deletes it comes after this place, because somebody has seen how it was before. */
-  readonly found: Place
+  readonly found: OrderPosition
   /** Where a list of its children was read. Those that no line has mentioned did not exist there. */
-  readonly listed?: Place
+  readonly listed?: OrderPosition
 }
 
 /** A request that a client has sent. */
-export interface Request {
+export interface VisibleRequest {
   /** A number of its own. Later requests have larger ones. */
   readonly id: number
   readonly client: string
   readonly session: string
-  readonly operation: Operation
+  readonly operation: VisibleTreeOperation
   /** When it was sent. */
-  readonly since: Clock
+  readonly since: HistoryClock
   /** What it has changed, if it took effect before its response. */
   readonly change?: ChangeId
   /** The node of each of its writes just after that write, if it took effect before its response. */
-  readonly results?: readonly Facts[]
+  readonly results?: readonly NodeFacts[]
   /** Where its client was when it received the response to a later request. This request was done before that one. */
-  readonly overtakenAt?: Place
+  readonly overtakenAt?: OrderPosition
   /** A later change of the same session. If this request takes effect after all, it did so before that. */
   readonly until?: ChangeId
   /** Whether its session had ended before it was sent. */
   readonly isTooLate?: true
 }
 
-export interface Watch {
+export interface VisibleWatch {
   readonly kind: "data" | "child"
   readonly path: ZnodePath
   /** The state in which it was set. */
-  readonly at: Place
+  readonly at: OrderPosition
   /** Whether the node existed then. */
   readonly exists: boolean
   /** Whether it may have been set at another server again. */
@@ -74,18 +74,18 @@ export interface Watch {
   readonly isDoubtful?: true
 }
 
-export interface Client {
+export interface VisibleClient {
   /** How many sessions it has had. */
   readonly sessions: number
   /** The number of the first request in its session. */
   readonly first?: number
   /** What it has seen. On its connection it sees nothing older. */
-  readonly at: Place
+  readonly at: OrderPosition
   /** What answers have shown to it. Another server may know no more than that. */
-  readonly answered: Place
+  readonly answered: OrderPosition
   /** Its last change. Those of the same session follow each other. */
-  readonly wrote: Place
-  readonly watches: readonly Watch[]
+  readonly wrote: OrderPosition
+  readonly watches: readonly VisibleWatch[]
   /** Whether the history says when it connects and disconnects. */
   readonly tellsConnections: boolean
   /** What ended its session, while it does not know that yet. */
@@ -96,18 +96,18 @@ export interface Client {
 
 /** What the clients of a store like ZooKeeper have seen of it. */
 export interface VisibleZooKeeper {
-  readonly order: Order
-  readonly nodes: Nodes
+  readonly order: ChangeOrder
+  readonly nodes: VisibleNodes
   /** What is known of nodes that no line has mentioned yet. */
-  readonly others: Facts
-  readonly clients: Readonly<Record<string, Client>>
+  readonly others: NodeFacts
+  readonly clients: Readonly<Record<string, VisibleClient>>
   /** Requests without a response so far. */
-  readonly open: readonly Request[]
+  readonly open: readonly VisibleRequest[]
   /** Writes that will have no response. Each may still take effect. */
-  readonly lost: readonly Request[]
+  readonly lost: readonly VisibleRequest[]
   /** Whether some request has said that it sets a watch, or that it does not. */
   readonly tellsWatches: boolean
-  readonly rules: Rules
+  readonly rules: VisibleZooKeeperRules
 }
 
 /**
@@ -116,11 +116,11 @@ export interface VisibleZooKeeper {
 export function initialState({
   nodes,
   ...rules
-}: Rules & { readonly nodes?: readonly ZnodePath[] | undefined }): VisibleZooKeeper {
+}: VisibleZooKeeperRules & { readonly nodes?: readonly ZnodePath[] | undefined }): VisibleZooKeeper {
   const known = nodes?.map((path) => [path, newNode({ exists: true })] as const) ?? []
   return {
     order: noOrder,
-    nodes: nodesOf({ ...Object.fromEntries(known), "/": newNode({ exists: true, ephemeral: false }) }),
+    nodes: createNodes({ ...Object.fromEntries(known), "/": newNode({ exists: true, ephemeral: false }) }),
     others: nodes === undefined ? {} : { exists: false },
     clients: {},
     open: [],
@@ -130,12 +130,12 @@ export function initialState({
   }
 }
 
-const newNode = (facts: Facts): Node => ({
+const newNode = (facts: NodeFacts): VisibleNode => ({
   versions: [{ by: 0, facts, events: [] }],
   found: start,
 })
 
-export function nodeAt({ nodes, others }: VisibleZooKeeper, path: ZnodePath): Node {
+export function nodeAt({ nodes, others }: VisibleZooKeeper, path: ZnodePath): VisibleNode {
   const known = nodeIn(nodes, path)
   if (known !== undefined) return known
   const listed = nodeIn(nodes, parentOf(path))?.listed
@@ -143,13 +143,14 @@ export function nodeAt({ nodes, others }: VisibleZooKeeper, path: ZnodePath): No
 }
 
 /** The newest version of a node. */
-export const newestOf = ({ versions }: Node): Version => versions.at(-1) ?? { by: 0, facts: {}, events: [] }
+export const newestOf = ({ versions }: VisibleNode): NodeVersion => versions.at(-1) ?? { by: 0, facts: {}, events: [] }
 
 /** Whether a change created or deleted a node. */
-export const isTurn = (events: Version["events"]): boolean => events.some((type) => type !== "NodeDataChanged")
+export const isCreateOrDelete = (events: NodeVersion["events"]): boolean =>
+  events.some((type) => type !== "NodeDataChanged")
 
 /** A client that no line has mentioned yet. Its session may be older than the history. */
-const newClient: Client = {
+const newClient: VisibleClient = {
   sessions: 1,
   at: start,
   answered: start,
@@ -158,11 +159,11 @@ const newClient: Client = {
   tellsConnections: false,
 }
 
-export const clientOf = ({ clients }: VisibleZooKeeper, name: string): Client => clients[name] ?? newClient
+export const clientOf = ({ clients }: VisibleZooKeeper, name: string): VisibleClient => clients[name] ?? newClient
 
-export const sessionOf = (name: string, { sessions }: Client): string => `${name}/${sessions}`
+export const sessionOf = (name: string, { sessions }: VisibleClient): string => `${name}/${sessions}`
 
-export const withClient = (state: VisibleZooKeeper, name: string, client: Client): VisibleZooKeeper => ({
+export const withClient = (state: VisibleZooKeeper, name: string, client: VisibleClient): VisibleZooKeeper => ({
   ...state,
   clients: { ...state.clients, [name]: client },
 })

@@ -1,66 +1,66 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZnodePath } from "../../../../model/zookeeper/state.ts"
-import { type Facts, meets, type Need } from "./facts.ts"
-import { numberIn, unnamed } from "./numbered-names.ts"
-import type { Answer, Write } from "./operations.ts"
+import { meets, type NodeFacts, type NodePrecondition } from "./facts.ts"
+import { parseSequenceNumber, placeholderName } from "./numbered-names.ts"
+import type { VisibleTreeResponse, VisibleTreeWrite } from "./operations.ts"
 import {
   childrenOf,
   clientOf,
   isChild,
+  type NodeVersion,
   newestOf,
   nodeAt,
-  type Request,
   sessionOf,
-  type Version,
+  type VisibleRequest,
   type VisibleZooKeeper,
 } from "./state.ts"
 
 /** What a write needs, and what it makes of nodes. */
-export interface Effect {
-  readonly needs: readonly Need[]
-  readonly makes: Readonly<Record<ZnodePath, Facts>>
-  readonly events: Readonly<Record<ZnodePath, Version["events"]>>
+export interface TreeWriteEffect {
+  readonly preconditions: readonly NodePrecondition[]
+  readonly makes: Readonly<Record<ZnodePath, NodeFacts>>
+  readonly events: Readonly<Record<ZnodePath, NodeVersion["events"]>>
   /** For each part, its node just after it. */
-  readonly results: readonly Facts[]
+  readonly results: readonly NodeFacts[]
 }
 
 /** The writes of one request, tried one after another. Each sees what those before it have made. */
-export interface Trial extends Effect {
+export interface TreeWriteTrial extends TreeWriteEffect {
   /** Tries a write. Returns whether it can succeed. */
-  writes(write: Write, answer: Answer | undefined): boolean
+  writes(write: VisibleTreeWrite, response: VisibleTreeResponse | undefined): boolean
   /** What a precondition asks of the nodes before the trial: nothing where the trial has met it, undefined where it cannot be met. */
-  needed(need: Need): readonly Need[] | undefined
+  needed(precondition: NodePrecondition): readonly NodePrecondition[] | undefined
   childrenOf(path: ZnodePath): readonly ZnodePath[]
   /** Whether ZooKeeper has chosen the name of a node. */
   isNumbered(path: ZnodePath): boolean
-  endsSession(): Effect
+  endsSession(): TreeWriteEffect
 }
 
-export function newTrial(state: VisibleZooKeeper, { id, session, client }: Request): Trial {
-  const needs: Need[] = []
-  const makes: Record<ZnodePath, Facts> = {}
-  const events: Record<ZnodePath, Version["events"]> = {}
-  const results: Facts[] = []
+export function newTrial(state: VisibleZooKeeper, { id, session, client }: VisibleRequest): TreeWriteTrial {
+  const preconditions: NodePrecondition[] = []
+  const makes: Record<ZnodePath, NodeFacts> = {}
+  const events: Record<ZnodePath, NodeVersion["events"]> = {}
+  const results: NodeFacts[] = []
   /** By parent, the number of the last sequential node of the trial. */
   const numbers = new Map<ZnodePath, number>()
-  const factsOf = (path: ZnodePath): Facts => makes[path] ?? newestOf(nodeAt(state, path)).facts
+  const factsOf = (path: ZnodePath): NodeFacts => makes[path] ?? newestOf(nodeAt(state, path)).facts
   const children = (path: ZnodePath): readonly ZnodePath[] => [
     ...new Set([...childrenOf(state, path), ...Object.keys(makes).filter((made) => isChild(made, path))]),
   ]
 
-  function needed(need: Need): readonly Need[] | undefined {
-    const made = makes[need.path]
-    if (made === undefined) return [need]
-    return meets(made, need) === "no" ? undefined : []
+  function needed(precondition: NodePrecondition): readonly NodePrecondition[] | undefined {
+    const made = makes[precondition.path]
+    if (made === undefined) return [precondition]
+    return meets(made, precondition) === "no" ? undefined : []
   }
 
-  function requires(path: ZnodePath, facts: Facts): boolean {
+  function requires(path: ZnodePath, facts: NodeFacts): boolean {
     const added = needed({ path, facts })
-    needs.push(...(added ?? []))
+    preconditions.push(...(added ?? []))
     return added !== undefined
   }
 
-  function happens(path: ZnodePath, event: Version["events"][number], facts: Facts): void {
+  function happens(path: ZnodePath, event: NodeVersion["events"][number], facts: NodeFacts): void {
     makes[path] = facts
     events[path] = [...(events[path] ?? []), event]
     if (event === "NodeDataChanged" || !state.rules.countsChildren) return
@@ -77,7 +77,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
   }
 
   /** Whether a node that was just written can be as the response shows it. */
-  function shows(path: ZnodePath, { node }: Answer): boolean {
+  function shows(path: ZnodePath, { node }: VisibleTreeResponse): boolean {
     const facts = { ...factsOf(path), ...node }
     const isPossible = meets(factsOf(path), { facts }) !== "no"
     makes[path] = facts
@@ -86,16 +86,19 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
   }
 
   function isNextNumber(name: ZnodePath): boolean {
-    const number = numberIn(name) ?? -1
+    const number = parseSequenceNumber(name) ?? -1
     const last = numbers.get(parentOf(name)) ?? -1
     numbers.set(parentOf(name), number)
     return number > last
   }
 
-  function creates({ path, value, ephemeral = false, sequential }: Write & { f: "create" }, answer: Answer): boolean {
-    const name = sequential ? (answer.path ?? unnamed(path, id, results.length)) : path
+  function creates(
+    { path, value, ephemeral = false, sequential }: VisibleTreeWrite & { f: "create" },
+    response: VisibleTreeResponse,
+  ): boolean {
+    const name = sequential ? (response.path ?? placeholderName(path, id, results.length)) : path
     const parent = parentOf(name)
-    if (sequential && answer.path !== undefined && !(name.slice(0, -10) === path && isNextNumber(name))) return false
+    if (sequential && response.path !== undefined && !(name.slice(0, -10) === path && isNextNumber(name))) return false
     if (!requires(parent, { exists: true, ephemeral: false }) || !requires(name, { exists: false })) return false
     const sender = clientOf(state, client)
     const isCurrent = sessionOf(client, sender) === session
@@ -113,11 +116,14 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
       ...(ephemeral && { session, ...(owner !== undefined && { owner }) }),
       ...(sequential && { numberedIn: factsOf(parent).dates?.czxid ?? 0 }),
     })
-    return shows(name, answer)
+    return shows(name, response)
   }
 
-  function sets({ path, value, version = -1 }: Write & { f: "set" }, answer: Answer): boolean {
-    const shown = answer.node?.version
+  function sets(
+    { path, value, version = -1 }: VisibleTreeWrite & { f: "set" },
+    response: VisibleTreeResponse,
+  ): boolean {
+    const shown = response.node?.version
     const before = shown === undefined ? version : shown - 1
     if (shown === 0 || (version !== -1 && version !== before) || !finds(path, before)) return false
     const { value: _, mzxid: __, version: known, ...kept } = factsOf(path)
@@ -129,7 +135,7 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
       ...(value !== undefined && { value }),
       ...(last !== undefined && { version: last + 1 }),
     })
-    return shows(path, answer)
+    return shows(path, response)
   }
 
   const finds = (path: ZnodePath, version = -1): boolean =>
@@ -142,23 +148,23 @@ export function newTrial(state: VisibleZooKeeper, { id, session, client }: Reque
   }
 
   return {
-    needs,
+    preconditions,
     makes,
     events,
     results,
     needed,
     childrenOf: children,
     isNumbered: (path) => factsOf(path).numberedIn !== undefined,
-    writes(write, answer = {}) {
-      if (write.f === "create") return creates(write, answer)
-      if (write.f === "set") return sets(write, answer)
+    writes(write, response = {}) {
+      if (write.f === "create") return creates(write, response)
+      if (write.f === "set") return sets(write, response)
       results.push({})
       return (write.f === "delete" ? deletes : finds)(write.path, write.version)
     },
     endsSession() {
       for (const path of state.nodes.paths)
         if (factsOf(path).session === session && finds(path)) happens(path, "NodeDeleted", { exists: false })
-      return { needs, makes, events, results }
+      return { preconditions, makes, events, results }
     },
   }
 }

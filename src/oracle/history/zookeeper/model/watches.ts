@@ -1,67 +1,70 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import type { ZkWatchEvent } from "../../../../model/zookeeper/messages.ts"
-import type { Read } from "./operations.ts"
+import type { VisibleTreeRead } from "./operations.ts"
 import { type ChangeId, isAfter } from "./order.ts"
 import {
   childrenOf,
   clientOf,
-  isTurn,
+  isCreateOrDelete,
+  type NodeVersion,
   nodeAt,
-  type Version,
+  type VisibleWatch,
   type VisibleZooKeeper,
-  type Watch,
   withClient,
 } from "./state.ts"
 
-export type EventType = ZkWatchEvent["type"]
+export type WatchEventType = ZkWatchEvent["type"]
 
 /** A change that fires a watch. */
-export interface Trigger {
+export interface WatchTrigger {
   readonly by: ChangeId
-  readonly type: EventType
+  readonly type: WatchEventType
 }
 
 /** The changes that fire a watch, oldest first. The client sees none of them before the event. */
-export function triggersOf(state: VisibleZooKeeper, watch: Watch): readonly Trigger[] {
+export function findTriggers(state: VisibleZooKeeper, watch: VisibleWatch): readonly WatchTrigger[] {
   const { path, kind, exists } = watch
   const node = nodeAt(state, path)
-  const isNew = ({ by }: Trigger) => !isAfter(state.order, watch.at, by)
+  const isNew = ({ by }: WatchTrigger) => !isAfter(state.order, watch.at, by)
   const own = node.versions.flatMap(({ by, events }) =>
-    events.flatMap((event) => eventFor({ kind, exists }, event) ?? []).map((type): Trigger => ({ by, type })),
+    events.flatMap((event) => eventFor({ kind, exists }, event) ?? []).map((type): WatchTrigger => ({ by, type })),
   )
   const children = kind === "data" ? [] : childrenOf(state, path).flatMap((child) => nodeAt(state, child).versions)
-  const turns = children.filter(({ events }) => isTurn(events))
-  return [...turns.map(({ by }): Trigger => ({ by, type: "NodeChildrenChanged" })), ...own].filter(isNew)
+  const turns = children.filter(({ events }) => isCreateOrDelete(events))
+  return [...turns.map(({ by }): WatchTrigger => ({ by, type: "NodeChildrenChanged" })), ...own].filter(isNew)
 }
 
 /**
  * The event that a watch sends when something happens to its node, if it sends one. A server that a client turns to only
  * compares zxids, so a node that was deleted and created again counts as changed.
  */
-export function eventFor({ kind, exists }: Pick<Watch, "kind" | "exists">, event: EventType): EventType | undefined {
+export function eventFor(
+  { kind, exists }: Pick<VisibleWatch, "kind" | "exists">,
+  event: WatchEventType,
+): WatchEventType | undefined {
   if (event === "NodeDeleted") return exists ? event : undefined
   if (kind === "child") return event === "NodeDataChanged" ? undefined : "NodeChildrenChanged"
   return exists ? "NodeDataChanged" : "NodeCreated"
 }
 
 /** Whether a change of a node fires a watch. */
-export const isWatching = ({ kind, path }: Watch, changed: string, events: Version["events"]): boolean =>
+export const isWatching = ({ kind, path }: VisibleWatch, changed: string, events: NodeVersion["events"]): boolean =>
   kind === "data"
     ? path === changed && events.length > 0
-    : isTurn(events) && (path === changed || path === parentOf(changed))
+    : isCreateOrDelete(events) && (path === changed || path === parentOf(changed))
 
 /**
  * Whether a watch may be gone without an event. A server that a client turns to knows nothing of a node that was created and
  * deleted in the meantime.
  */
-export const isUncertain = ({ isLoose, exists, isDoubtful }: Watch): boolean =>
+export const isUncertain = ({ isLoose, exists, isDoubtful }: VisibleWatch): boolean =>
   (isLoose && !exists) || isDoubtful === true
 
 /** The state after a client has read a node, with the watch that it asked for. */
 export function withWatch(
   state: VisibleZooKeeper,
   name: string,
-  { f, path, watch }: Read,
+  { f, path, watch }: VisibleTreeRead,
   isMissing: boolean,
 ): VisibleZooKeeper {
   if (watch === undefined) return state
@@ -76,7 +79,11 @@ export function withWatch(
 }
 
 /** The state after a read without a response, which may have set a watch. */
-export function withPossibleWatch(state: VisibleZooKeeper, name: string, { f, path, watch }: Read): VisibleZooKeeper {
+export function withPossibleWatch(
+  state: VisibleZooKeeper,
+  name: string,
+  { f, path, watch }: VisibleTreeRead,
+): VisibleZooKeeper {
   const client = clientOf(state, name)
   const kind = kindOf(f)
   if (watch !== true || client.watches.some((other) => other.path === path && other.kind === kind)) return state
@@ -84,4 +91,4 @@ export function withPossibleWatch(state: VisibleZooKeeper, name: string, { f, pa
   return withClient({ ...state, tellsWatches: true }, name, { ...client, watches: [...client.watches, added] })
 }
 
-export const kindOf = (f: Read["f"]): Watch["kind"] => (f === "children" ? "child" : "data")
+export const kindOf = (f: VisibleTreeRead["f"]): VisibleWatch["kind"] => (f === "children" ? "child" : "data")

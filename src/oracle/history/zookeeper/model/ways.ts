@@ -1,20 +1,20 @@
 import type { VisibleZooKeeper } from "./state.ts"
 
 /** The states to which a line can lead, the likeliest first. They are found one by one, as far as they are needed. */
-export type Ways = (index: number) => VisibleZooKeeper | undefined
+export type SuccessorLookup = (index: number) => VisibleZooKeeper | undefined
 
 /** Remembers the ways of the last line, which a follower asks for several times. */
-export function remembering<C>(
+export function memoizeLast<C>(
   find: (state: VisibleZooKeeper, choice: C) => Iterable<VisibleZooKeeper>,
-): (state: VisibleZooKeeper, choice: C) => Ways {
-  let last: { readonly state: VisibleZooKeeper; readonly choice: C; readonly ways: Ways } | undefined
+): (state: VisibleZooKeeper, choice: C) => SuccessorLookup {
+  let last: { readonly state: VisibleZooKeeper; readonly choice: C; readonly ways: SuccessorLookup } | undefined
   return (state, choice) => {
     if (last?.state !== state || last.choice !== choice) last = { state, choice, ways: newWays(find(state, choice)) }
     return last.ways
   }
 }
 
-function newWays(all: Iterable<VisibleZooKeeper>): Ways {
+function newWays(all: Iterable<VisibleZooKeeper>): SuccessorLookup {
   const rest = all[Symbol.iterator]()
   const found: VisibleZooKeeper[] = []
   let isDone = false

@@ -1,45 +1,54 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Need } from "./facts.ts"
-import { numberIn } from "./numbered-names.ts"
-import { type Answer, resultsOf, type TreeError, type Write, writesOf } from "./operations.ts"
-import type { Request, VisibleZooKeeper } from "./state.ts"
-import { type Effect, newTrial, type Trial } from "./trial.ts"
+import type { NodePrecondition } from "./facts.ts"
+import { parseSequenceNumber } from "./numbered-names.ts"
+import { resultsOf, type TreeError, type VisibleTreeResponse, type VisibleTreeWrite, writesOf } from "./operations.ts"
+import type { VisibleRequest, VisibleZooKeeper } from "./state.ts"
+import { newTrial, type TreeWriteEffect, type TreeWriteTrial } from "./trial.ts"
 
 /** What a write does that succeeds, if it can. The parts of a multi see what those before them have made. */
-export function effectOf(state: VisibleZooKeeper, request: Request, answer: Answer = {}): Effect | undefined {
+export function computeEffect(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  response: VisibleTreeResponse = {},
+): TreeWriteEffect | undefined {
   const { operation } = request
   const trial = newTrial(state, request)
   if (operation.f === "close" || operation.f === "expire") return trial.endsSession()
-  const results = resultsOf(operation, answer)
+  const results = resultsOf(operation, response)
   return writesOf(operation).every((write, index) => trial.writes(write, results[index])) ? trial : undefined
 }
 
 /** All reasons for which a write can be rejected with an error, each as what must have held. */
-export function* refusalsOf(state: VisibleZooKeeper, request: Request, { error }: Answer): Iterable<readonly Need[]> {
+export function* listRejectionCauses(
+  state: VisibleZooKeeper,
+  request: VisibleRequest,
+  { error }: VisibleTreeResponse,
+): Iterable<readonly NodePrecondition[]> {
   if (error === undefined || error === "other") {
     yield []
     return
   }
   const trial = newTrial(state, request)
   for (const write of writesOf(request.operation)) {
-    for (const needs of reasons(state, trial, write, error)) if (needs !== undefined) yield [...trial.needs, ...needs]
+    for (const preconditions of reasons(state, trial, write, error))
+      if (preconditions !== undefined) yield [...trial.preconditions, ...preconditions]
     if (!trial.writes(write, undefined)) return
   }
 }
 
 function* reasons(
   state: VisibleZooKeeper,
-  trial: Trial,
-  write: Write,
+  trial: TreeWriteTrial,
+  write: VisibleTreeWrite,
   error: TreeError,
-): Iterable<readonly Need[] | undefined> {
+): Iterable<readonly NodePrecondition[] | undefined> {
   const { path } = write
   if (write.f === "create") {
     const parent = parentOf(path)
     if (error === "NoNode") yield trial.needed({ path: parent, facts: { exists: false } })
     // Somebody may have given a node the name that a sequential one is about to get.
     const isNext = (child: string) =>
-      child.slice(0, -10) === path && numberIn(child) !== undefined && !trial.isNumbered(child)
+      child.slice(0, -10) === path && parseSequenceNumber(child) !== undefined && !trial.isNumbered(child)
     if (error === "NodeExists")
       for (const name of write.sequential ? trial.childrenOf(parent).filter(isNext) : [path])
         yield trial.needed({ path: name, facts: { exists: true } })

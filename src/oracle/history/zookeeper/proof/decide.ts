@@ -1,23 +1,29 @@
-import { type Effort, type Furthest, type Outcome, type Problem, search } from "../search/search.ts"
+import {
+  type OrderingLimits,
+  type OrderingOutcome,
+  type OrderingProblem,
+  type OrderingProgress,
+  search,
+} from "../search/search.ts"
 import { isHidden } from "../steps/step.ts"
-import { from, upTo } from "./excerpt.ts"
-import { focused, focusesOf } from "./focus.ts"
+import { sliceFrom, sliceUpTo } from "./excerpt.ts"
+import { focusOnPaths, listFocuses } from "./focus.ts"
 
 /** An impossible part of a history, which ends with the response at `line`. */
-export interface Proof {
+export interface ImpossibilityProof {
   readonly line: number
-  readonly excerpt: Problem
+  readonly excerpt: OrderingProblem
   /** What suffices to see that it is impossible. */
-  readonly effort: Effort
+  readonly effort: OrderingLimits
 }
 
-export type Decision =
-  | Extract<Outcome, { kind: "ordered" }>
-  | { readonly kind: "violated"; readonly proof: Proof }
+export type OrderingVerdict =
+  | Extract<OrderingOutcome, { kind: "ordered" }>
+  | { readonly kind: "violated"; readonly proof: ImpossibilityProof }
   | { readonly kind: "undecided"; readonly line: number }
 
 /** Each round begins again, and tries more at each place. */
-const rounds: readonly Omit<Effort, "shouldStop" | "stepLimit">[] = [
+const rounds: readonly Omit<OrderingLimits, "shouldStop" | "stepLimit">[] = [
   { reach: 256, breadth: 16, depth: 16 },
   { reach: Number.POSITIVE_INFINITY, breadth: 1_024, depth: 128 },
 ]
@@ -32,10 +38,10 @@ const near = 256
  * Finds an order of all steps, or the first response that no order explains. A search that is stuck would have to try all orders
  * of all earlier steps to be sure. The few steps around that place are usually impossible by themselves.
  */
-export function decided(problem: Problem, shouldStop: () => boolean): Decision {
+export function decide(problem: OrderingProblem, shouldStop: () => boolean): OrderingVerdict {
   let line = 0
   for (const round of rounds) {
-    let outcome: Outcome | undefined
+    let outcome: OrderingOutcome | undefined
     for (const stepLimit of stepLimits) {
       const effort = { ...round, stepLimit, shouldStop }
       outcome = outcome?.kind === "stuck" ? outcome.resume?.(stepLimit) : search(problem, effort)
@@ -45,9 +51,9 @@ export function decided(problem: Problem, shouldStop: () => boolean): Decision {
       const looksFar = outcome.line <= line || outcome.kind === "impossible" || outcome.resume === undefined
       line = Math.max(line, outcome.line)
       const inPart = { ...effort, stepLimit: Math.max(stepLimits[0], stepLimit / 16) }
-      const part = impossiblePart(problem, outcome, inPart, looksFar)
-      if (part !== undefined) return firstOf(problem, shortest(part, line, inPart), line)
-      if (outcome.kind === "impossible") return firstOf(problem, shortest(problem, line, effort), line)
+      const part = findImpossiblePart(problem, outcome, inPart, looksFar)
+      if (part !== undefined) return findFirstViolation(problem, trimProof(part, line, inPart), line)
+      if (outcome.kind === "impossible") return findFirstViolation(problem, trimProof(problem, line, effort), line)
       if (shouldStop()) return { kind: "undecided", line }
     }
   }
@@ -55,27 +61,27 @@ export function decided(problem: Problem, shouldStop: () => boolean): Decision {
 }
 
 /** A proof needs every order, so only the step limit limits it. */
-export const isImpossible = (problem: Problem, effort: Effort): boolean =>
+export const isImpossible = (problem: OrderingProblem, effort: OrderingLimits): boolean =>
   search(problem, { ...effort, reach: Number.POSITIVE_INFINITY, breadth: Number.POSITIVE_INFINITY }).kind ===
   "impossible"
 
 /** Tries more and more lines around the place where a search was stuck: first for a few nodes, then for all. */
-function impossiblePart(
-  problem: Problem,
-  { line, suspects }: Furthest,
-  effort: Effort,
+function findImpossiblePart(
+  problem: OrderingProblem,
+  { line, suspects }: OrderingProgress,
+  effort: OrderingLimits,
   looksFar: boolean,
-): Problem | undefined {
-  const focuses = focusesOf(problem.steps, suspects)
+): OrderingProblem | undefined {
+  const focuses = listFocuses(problem.steps, suspects)
   const first = Math.min(line, ...suspects.map(({ step }) => step.sent))
   const last = Math.max(line, ...suspects.map(({ step }) => step.line))
-  const whole = upTo(problem, last + near)
+  const whole = sliceUpTo(problem, last + near)
   for (let size = 32, cut = first; cut > 0 && (looksFar || size <= near); size *= 4) {
     cut = first - size
-    const window = upTo(cut > 0 ? from(whole, cut) : whole, last + size)
+    const window = sliceUpTo(cut > 0 ? sliceFrom(whole, cut) : whole, last + size)
     for (const paths of size <= 4 * near ? [...focuses, undefined] : focuses) {
       if (effort.shouldStop()) return undefined
-      const part = paths === undefined ? window : focused(window, paths, first - near)
+      const part = paths === undefined ? window : focusOnPaths(window, paths, first - near)
       if (isImpossible(part, effort)) return part
     }
   }
@@ -83,18 +89,18 @@ function impossiblePart(
 }
 
 /** An impossible part without the lines after its first impossible response. All lines before `explained` are possible. */
-function shortest(excerpt: Problem, explained: number, effort: Effort): Proof {
+function trimProof(excerpt: OrderingProblem, explainViolation: number, effort: OrderingLimits): ImpossibilityProof {
   const lines = excerpt.steps
-    .flatMap((step) => (isHidden(step) || step.line < explained ? [] : step.line))
+    .flatMap((step) => (isHidden(step) || step.line < explainViolation ? [] : step.line))
     .sort((a, b) => a - b)
   const isEnough = (index: number) =>
-    !effort.shouldStop() && isImpossible(upTo(excerpt, lines[index] as number), effort)
-  const line = lines[firstWhere(lines.length - 1, isEnough)] as number
-  return { line, excerpt: upTo(excerpt, line), effort }
+    !effort.shouldStop() && isImpossible(sliceUpTo(excerpt, lines[index] as number), effort)
+  const line = lines[findFirstIndex(lines.length - 1, isEnough)] as number
+  return { line, excerpt: sliceUpTo(excerpt, line), effort }
 }
 
 /** The first index at which something holds that holds at `last`. It is likeliest to be small. */
-export function firstWhere(last: number, holds: (index: number) => boolean): number {
+export function findFirstIndex(last: number, holds: (index: number) => boolean): number {
   let low = 0
   let high = last
   while (low < high) {
@@ -106,9 +112,16 @@ export function firstWhere(last: number, holds: (index: number) => boolean): num
 }
 
 /** An earlier response may be impossible for a reason that the excerpt does not have. The last thousands of lines tell. */
-function firstOf(problem: Problem, proof: Proof, explained: number): Decision {
-  if (proof.line <= explained) return { kind: "violated", proof }
-  const cut = explained - 16 * near
-  const earlier = decided(upTo(cut > 0 ? from(problem, cut) : problem, proof.line - 1), proof.effort.shouldStop)
+function findFirstViolation(
+  problem: OrderingProblem,
+  proof: ImpossibilityProof,
+  explainViolation: number,
+): OrderingVerdict {
+  if (proof.line <= explainViolation) return { kind: "violated", proof }
+  const cut = explainViolation - 16 * near
+  const earlier = decide(
+    sliceUpTo(cut > 0 ? sliceFrom(problem, cut) : problem, proof.line - 1),
+    proof.effort.shouldStop,
+  )
   return earlier?.kind === "violated" ? earlier : { kind: "violated", proof }
 }

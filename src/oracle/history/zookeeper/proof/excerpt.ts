@@ -1,13 +1,20 @@
-import type { Problem } from "../search/search.ts"
-import { isHidden, isVanishing, type Session, type Step, vanishing, withoutAnswer } from "../steps/step.ts"
+import type { OrderingProblem } from "../search/search.ts"
+import {
+  isEphemeralRemoval,
+  isHidden,
+  newEphemeralRemoval,
+  type OrderingSession,
+  type OrderingStep,
+  withoutResponse,
+} from "../steps/step.ts"
 
 /** The steps of the lines up to `last`. A write that is answered later may have happened. */
-export function upTo(problem: Problem, last: number): Problem {
-  const steps: Step[] = []
+export function sliceUpTo(problem: OrderingProblem, last: number): OrderingProblem {
+  const steps: OrderingStep[] = []
   for (const step of problem.steps)
     if (step.sent > last) break
     else if (step.line <= last || isHidden(step)) steps.push(step)
-    else steps.push(...withoutAnswer(step, false))
+    else steps.push(...withoutResponse(step, false))
   return { ...problem, steps }
 }
 
@@ -15,31 +22,31 @@ export function upTo(problem: Problem, last: number): Problem {
  * The steps from a line on, which begin with an unknown tree. They allow all that the whole history allows. So if they are
  * impossible, the history is.
  */
-export function from({ steps, nodes, ...rest }: Problem, cut: number): Problem {
+export function sliceFrom({ steps, nodes, ...rest }: OrderingProblem, cut: number): OrderingProblem {
   const at = steps.findLastIndex(({ sent }) => sent < cut) + 1
   const before = steps.slice(0, at)
   const after = steps.slice(at)
   const ended = new Set(before.filter(({ ends, line }) => ends && line < cut).map(({ session }) => session))
   const ends = ephemeralsAt(before, cut)
     .filter(({ session }) => !ended.has(session))
-    .map(({ session, part }) => vanishing(part, session))
+    .map(({ session, part }) => newEphemeralRemoval(part, session))
   return { ...rest, steps: [...ends, ...pendingAt(before, cut), ...afterCut(after, before, cut, nodes)] }
 }
 
 /** The changes that were sent before the cut, and may take effect after it. */
-function pendingAt(before: readonly Step[], cut: number): readonly Step[] {
-  const closed = new Set<Session>()
-  const pending: Step[] = []
+function pendingAt(before: readonly OrderingStep[], cut: number): readonly OrderingStep[] {
+  const closed = new Set<OrderingSession>()
+  const pending: OrderingStep[] = []
   for (const step of before.toReversed())
     if (step.line < cut) {
       if (step.isWrite || step.ends) closed.add(step.session)
-    } else if (step.kind === "change" && (isVanishing(step) || !closed.has(step.session)))
-      pending.push(...(isHidden(step) ? [step] : withoutAnswer(step, true)))
+    } else if (step.kind === "change" && (isEphemeralRemoval(step) || !closed.has(step.session)))
+      pending.push(...(isHidden(step) ? [step] : withoutResponse(step, true)))
   return pending.reverse()
 }
 
 /** The ephemeral nodes that may exist at the cut. */
-function ephemeralsAt(before: readonly Step[], cut: number) {
+function ephemeralsAt(before: readonly OrderingStep[], cut: number) {
   /** By path, when the last deletion was sent that is known to be done. */
   const deleted = new Map<string | undefined, number>()
   const changes = before.filter(({ kind }) => kind === "change")
@@ -56,24 +63,25 @@ function ephemeralsAt(before: readonly Step[], cut: number) {
 
 /** A read may show the tree as it was long before the cut. It counts only once its client has certainly passed the cut. */
 function afterCut(
-  rest: readonly Step[],
-  before: readonly Step[],
+  rest: readonly OrderingStep[],
+  before: readonly OrderingStep[],
   cut: number,
-  nodes: Problem["nodes"],
-): readonly Step[] {
+  nodes: OrderingProblem["nodes"],
+): readonly OrderingStep[] {
   const zxid = rest.find((step) => step.isWrite && step.kind === "change" && step.zxid !== undefined)?.zxid
   const passed = new Set<string>()
   let old: ReadonlySet<unknown> | undefined
 
   /** Whether a read shows data that nobody had written before the cut. */
-  function showsNewData({ needs: [need] }: Step): boolean {
-    if (need?.facts.value === undefined || nodes === undefined || nodes.includes(need.path)) return false
+  function showsNewData({ preconditions: [precondition] }: OrderingStep): boolean {
+    if (precondition?.facts.value === undefined || nodes === undefined || nodes.includes(precondition.path))
+      return false
     old ??= new Set(
       before.flatMap(({ parts }) =>
         parts.flatMap(({ write }) => (write.f === "create" || write.f === "set" ? [write.value] : [])),
       ),
     )
-    return !old.has(undefined) && !old.has(need.facts.value)
+    return !old.has(undefined) && !old.has(precondition.facts.value)
   }
 
   return rest.filter((step) => {

@@ -1,28 +1,37 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Facts, Need } from "../model/facts.ts"
-import type { Problem, Suspect } from "../search/search.ts"
-import { needsBefore, pathsOf } from "../steps/needs.ts"
-import { childPath, isHidden, lists, nameOf, none, type Part, type Session, type Step } from "../steps/step.ts"
+import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
+import type { OrderingProblem, SuspectStep } from "../search/search.ts"
+import { listPreconditions, pathsOf } from "../steps/needs.ts"
+import {
+  childPath,
+  isHidden,
+  lists,
+  nameOf,
+  none,
+  type OrderingSession,
+  type OrderingStep,
+  type OrderingWrite,
+} from "../steps/step.ts"
 
 /**
  * What the steps say about a few nodes. Other steps keep only their place in their session, and only from the line `near` on.
  * This allows all that the steps themselves allow, and has far fewer orders.
  */
-export function focused(problem: Problem, paths: readonly string[], near: number): Problem {
+export function focusOnPaths(problem: OrderingProblem, paths: readonly string[], near: number): OrderingProblem {
   const { steps } = problem
   const deleted = new Set(
     steps.flatMap(({ parts }) => parts.flatMap(({ write }) => (write.f === "delete" ? write.path : []))),
   )
-  const isMeant = ({ write, path }: Part): boolean =>
+  const isMeant = ({ write, path }: OrderingWrite): boolean =>
     path === undefined ? paths.some((one) => one.startsWith(write.path)) : paths.includes(path)
-  const partOf = (part: Part): Part => ({
+  const partOf = (part: OrderingWrite): OrderingWrite => ({
     ...part,
     shown: part.shown && withoutCounts(part.shown),
     number: deleted.has(parentOf(part.write.path)) ? undefined : part.number,
   })
 
   /** A sequential sibling stays for its number, which rules out the names before it. */
-  function partsOf(part: Part, isNear: boolean): readonly Part[] {
+  function partsOf(part: OrderingWrite, isNear: boolean): readonly OrderingWrite[] {
     if (isMeant(part)) return [partOf(part)]
     const { write, path, number } = partOf(part)
     const isSibling = isNear && number !== undefined && paths.some((one) => one.startsWith(write.path))
@@ -30,22 +39,22 @@ export function focused(problem: Problem, paths: readonly string[], near: number
   }
 
   /** The sessions with a hidden write. Their next write stays, because it is too late for the hidden one then. */
-  const waiting = new Set<Session>()
+  const waiting = new Set<OrderingSession>()
 
   /** The last write of each client stays too, because its later reads show nothing older. */
   const lastWrites = new Map(
     steps.flatMap((step) => (step.isWrite && step.line < near ? [[step.client, step] as const] : [])),
   )
-  const isAnchor = (step: Step): boolean =>
+  const isAnchor = (step: OrderingStep): boolean =>
     lastWrites.get(step.client) === step || (step.isWrite && waiting.has(step.session))
 
-  function noted(step: Step | undefined): readonly Step[] {
+  function noted(step: OrderingStep | undefined): readonly OrderingStep[] {
     if (step?.isWrite && isHidden(step)) waiting.add(step.session)
     else if (step?.isWrite) waiting.delete(step.session)
     return step === undefined ? none : [step]
   }
 
-  function stepOf(step: Step): Step | undefined {
+  function stepOf(step: OrderingStep): OrderingStep | undefined {
     const { kind, watches, ends, sent } = step
     if (kind === "event")
       return watches.every((one) => one.kind === "data" && paths.includes(one.path)) ? step : undefined
@@ -53,22 +62,22 @@ export function focused(problem: Problem, paths: readonly string[], near: number
       kind === "change" ? step.parts.flatMap((part) => partsOf(part, sent >= near && !isHidden(step))) : none
     if (ends || parts.length > 0) return { ...step, parts }
     if (isHidden(step) || (sent < near && !isAnchor(step))) return undefined
-    const needs = kind === "look" ? needsOn(step, paths) : none
+    const preconditions = kind === "look" ? selectPreconditions(step, paths) : none
     const kept = watches.filter(({ path }) => paths.includes(path))
-    return { ...step, kind: "look", watches: kept, needs, listing: undefined, parts: none, error: undefined }
+    return { ...step, kind: "look", watches: kept, preconditions, listing: undefined, parts: none, error: undefined }
   }
 
   return { ...problem, isFlat: true, steps: steps.flatMap((step) => noted(stepOf(step))) }
 }
 
-export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: Facts): Facts => facts
+export const withoutCounts = ({ cversion: _, numChildren: __, pzxid: ___, ...facts }: NodeFacts): NodeFacts => facts
 
-function needsOn(step: Step, paths: readonly string[]): readonly Need[] {
+function selectPreconditions(step: OrderingStep, paths: readonly string[]): readonly NodePrecondition[] {
   const { listing } = step
-  const own = needsBefore(step).filter(({ path }) => paths.includes(path))
+  const own = listPreconditions(step).filter(({ path }) => paths.includes(path))
   const children = paths.filter((path) => path !== "/" && parentOf(path) === listing?.path)
   return [
-    ...own.map((need) => ({ ...need, facts: withoutCounts(need.facts) })),
+    ...own.map((precondition) => ({ ...precondition, facts: withoutCounts(precondition.facts) })),
     ...children.map((path) => ({ path, facts: { exists: listing !== undefined && lists(listing, nameOf(path)) } })),
   ]
 }
@@ -77,10 +86,13 @@ function needsOn(step: Step, paths: readonly string[]): readonly Need[] {
 const changedMax = 12
 
 /** The sets of nodes that may suffice to show why a search was stuck, the smallest first. */
-export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]): readonly (readonly string[])[] {
+export function listFocuses(
+  steps: readonly OrderingStep[],
+  suspects: readonly SuspectStep[],
+): readonly (readonly string[])[] {
   const all = suspects.flatMap(({ step, path }) => {
     const before = steps.slice(0, steps.indexOf(step))
-    const own = [...(path === undefined ? pathsOf(step) : [path]), ...changedIn(step, before)]
+    const own = [...(path === undefined ? pathsOf(step) : [path]), ...findChangedChildren(step, before)]
     const last = before.findLast(({ client }) => client === step.client)
     return [...own.map((one) => [one]), ...(last === undefined ? [] : [[...own.slice(0, 2), ...pathsOf(last)]])]
   })
@@ -89,7 +101,7 @@ export function focusesOf(steps: readonly Step[], suspects: readonly Suspect[]):
 }
 
 /** The children in which a listing differs from an earlier one. */
-function changedIn({ listing, sent }: Step, before: readonly Step[]): readonly string[] {
+function findChangedChildren({ listing, sent }: OrderingStep, before: readonly OrderingStep[]): readonly string[] {
   if (listing === undefined) return none
   const last = before.findLast((step) => step.listing?.path === listing.path && step.line < sent)?.listing
   const gone = last?.names.filter((name) => !lists(listing, name)) ?? []

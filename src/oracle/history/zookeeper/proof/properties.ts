@@ -1,36 +1,36 @@
 import type { HistoryViolation } from "../../report.ts"
-import type { Facts } from "../model/facts.ts"
-import { type Effort, type Problem, search } from "../search/search.ts"
-import { isHidden, none, type Step, vanishing } from "../steps/step.ts"
-import type { Detail } from "../text.ts"
+import type { NodeFacts } from "../model/facts.ts"
+import { type OrderingLimits, type OrderingProblem, search } from "../search/search.ts"
+import { isHidden, newEphemeralRemoval, none, type OrderingStep } from "../steps/step.ts"
+import type { ZooKeeperResponseDetail } from "../text.ts"
 import { withoutCounts } from "./focus.ts"
 
 type Named = NonNullable<HistoryViolation["promise"]> & {
   /** What an explanation shows of each response, besides its data. */
-  readonly shows?: readonly Detail[]
+  readonly shows?: readonly ZooKeeperResponseDetail[]
 }
 
 /** `without` makes a step what it would be in a store that does not satisfy the property. */
 interface ClientProperty extends Named {
-  without(step: Step, all: readonly Step[]): Step | readonly Step[]
+  without(step: OrderingStep, all: readonly OrderingStep[]): OrderingStep | readonly OrderingStep[]
 }
 
 /** A step that has no order with the others of its client. */
-const alone = (step: Step): Step => ({
+const alone = (step: OrderingStep): OrderingStep => ({
   ...step,
   client: `\0${step.sent}`,
   session: step.kind === "look" || isHidden(step) ? {} : step.session,
 })
 
 /** A step with less in what its response shows of nodes. */
-const showing = (step: Step, less: (facts: Facts) => Facts): Step => ({
+const showing = (step: OrderingStep, less: (facts: NodeFacts) => NodeFacts): OrderingStep => ({
   ...step,
-  needs: step.needs.map((need) => ({ ...need, facts: less(need.facts) })),
+  preconditions: step.preconditions.map((precondition) => ({ ...precondition, facts: less(precondition.facts) })),
   parts: step.parts.map((part) => ({ ...part, shown: part.shown && less(part.shown) })),
 })
 
 /** Whether a client has sent a request while it waited for the response to another. */
-export const overlaps = (one: Step, other: Step): boolean =>
+export const overlaps = (one: OrderingStep, other: OrderingStep): boolean =>
   one.client === other.client && other.sent < one.sent && one.sent < other.line && !isHidden(other)
 
 const surviving: Named = {
@@ -38,7 +38,7 @@ const surviving: Named = {
   says: "After every fault is over, a read shows all writes that were acknowledged.",
 }
 
-const isFinal = ({ source }: Step): boolean => source?.request.event.final === true
+const isFinal = ({ source }: OrderingStep): boolean => source?.request.event.final === true
 
 /** The narrowest first. */
 const properties: readonly ClientProperty[] = [
@@ -83,7 +83,9 @@ const properties: readonly ClientProperty[] = [
     shows: ["ephemeralOwner"],
     without: (step) => [
       showing({ ...step, ends: false }, ({ owner: _, ephemeral: __, ...facts }) => facts),
-      ...step.parts.filter(({ write }) => write.f === "create" && write.ephemeral).map((part) => vanishing(part)),
+      ...step.parts
+        .filter(({ write }) => write.f === "create" && write.ephemeral)
+        .map((part) => newEphemeralRemoval(part)),
     ],
   },
   {
@@ -103,7 +105,7 @@ const oneOrder: Named = {
 export const propertiesInOrder: readonly Named[] = [...properties, oneOrder]
 
 /** The property without which some impossible steps are possible. Undefined if there is no time to find it. */
-export function brokenProperty(core: Problem, effort: Effort): Named | undefined {
+export function findViolatedProperty(core: OrderingProblem, effort: OrderingLimits): Named | undefined {
   for (const { without, ...property } of properties) {
     if (effort.shouldStop()) return undefined
     const steps = core.steps.flatMap((step) => without(step, core.steps))

@@ -1,10 +1,10 @@
 import type { TreeError } from "../model/operations.ts"
 import { isRefused } from "../search/refusing.ts"
-import { type Effort, type Problem, search } from "../search/search.ts"
-import type { Node, Tree } from "../search/tree.ts"
-import { blankStep, type Part, partOf, type Step } from "../steps/step.ts"
-import { shownText } from "../text.ts"
-import { upTo } from "./excerpt.ts"
+import { type OrderingLimits, type OrderingProblem, search } from "../search/search.ts"
+import type { SearchTree, SearchTreeNode } from "../search/tree.ts"
+import { blankStep, type OrderingStep, type OrderingWrite, partOf } from "../steps/step.ts"
+import { formatNodeFields } from "../text.ts"
+import { sliceUpTo } from "./excerpt.ts"
 
 /** How many earlier states of the tree are asked what a read would have shown. */
 const statesMax = 64
@@ -13,35 +13,40 @@ const statesMax = 64
 const linesMax = 10_000
 
 /** Some responses that a step could have had: those of the last states in one order of all steps before it. */
-export function rightAnswers(problem: Problem, step: Step, effort: Effort): readonly string[] {
+export function findAllowedResponses(
+  problem: OrderingProblem,
+  step: OrderingStep,
+  effort: OrderingLimits,
+): readonly string[] {
   const { f, path } = step.source?.request.event ?? {}
   if (step.kind === "event" || path === undefined || f === "sync" || step.line > linesMax) return []
   const { client, session, line, awaits } = step
   // It stands for the response, so that no change comes before it which a watch would have had to announce.
-  const last: Step = { ...blankStep, client, session, sent: line, line, after: line, awaits }
-  const before = upTo(problem, line - 1)
+  const last: OrderingStep = { ...blankStep, client, session, sent: line, line, after: line, awaits }
+  const before = sliceUpTo(problem, line - 1)
   const found = search({ ...before, steps: [...before.steps.filter(({ sent }) => sent !== step.sent), last] }, effort)
   if (found.kind !== "ordered") return []
   const { tree, back } = found
   const [part] = step.parts
-  if (part !== undefined) return answersToWrite(tree, partOf(part.write))
-  const answers = [answerToRead(tree, tree.nodeAt(path), f)]
-  const isBefore = (other: Step) => other !== last && (other.client === client || other.line < step.after)
-  for (let undone = back(); undone !== undefined && answers.length < statesMax; undone = back()) {
+  if (part !== undefined) return predictWrite(tree, partOf(part.write))
+  const responses = [predictRead(tree, tree.nodeAt(path), f)]
+  const isBefore = (other: OrderingStep) => other !== last && (other.client === client || other.line < step.after)
+  for (let undone = back(); undone !== undefined && responses.length < statesMax; undone = back()) {
     if (awaits.length > 0 || undone.some(isBefore)) break
-    answers.unshift(answerToRead(tree, tree.nodeAt(path), f))
+    responses.unshift(predictRead(tree, tree.nodeAt(path), f))
   }
-  return [...new Set(answers.filter((answer) => answer !== undefined))]
+  return [...new Set(responses.filter((response) => response !== undefined))]
 }
 
-function answerToRead(tree: Tree, node: Node, f: string | undefined): string | undefined {
+function predictRead(tree: SearchTree, node: SearchTreeNode, f: string | undefined): string | undefined {
   const { value, version, isListed } = node.known
   const exists = tree.exists(node)
   if (exists !== true) {
     if (exists === undefined) return undefined
     return f === "exists" ? "it does not exist" : "NoNode"
   }
-  if (f !== "children") return shownText({ version, value: f === "get" ? (value as string | undefined) : undefined })
+  if (f !== "children")
+    return formatNodeFields({ version, value: f === "get" ? (value as string | undefined) : undefined })
   const names = [...(node.children?.values() ?? [])].filter(({ known }) => known.exists).map(({ name }) => name)
   return isListed && !names.some((name) => name.includes("\0")) ? `[${names.sort().join(", ")}]` : undefined
 }
@@ -49,10 +54,10 @@ function answerToRead(tree: Tree, node: Node, f: string | undefined): string | u
 /** In the order in which ZooKeeper checks them. */
 const errors: readonly TreeError[] = ["NoNode", "NodeExists", "NoChildrenForEphemerals", "BadVersion", "NotEmpty"]
 
-function answersToWrite(tree: Tree, part: Part): readonly string[] {
+function predictWrite(tree: SearchTree, part: OrderingWrite): readonly string[] {
   const { write, path } = part
   if (path === undefined) return []
   const { version } = tree.nodeAt(path).known
   const next = write.f === "set" && version !== undefined ? version + 1 : undefined
-  return [errors.find((error) => isRefused(tree, part, error)) ?? shownText({ version: next })]
+  return [errors.find((error) => isRefused(tree, part, error)) ?? formatNodeFields({ version: next })]
 }

@@ -1,8 +1,8 @@
-import type { Problem } from "../search/search.ts"
+import type { OrderingProblem } from "../search/search.ts"
 import { pathsOf } from "../steps/needs.ts"
-import { isHidden, type Step, withoutAnswer } from "../steps/step.ts"
-import { firstWhere, isImpossible, type Proof } from "./decide.ts"
-import { from } from "./excerpt.ts"
+import { isHidden, type OrderingStep, withoutResponse } from "../steps/step.ts"
+import { findFirstIndex, type ImpossibilityProof, isImpossible } from "./decide.ts"
+import { sliceFrom } from "./excerpt.ts"
 
 /** After so many steps in all trials together, the operations that are left are few enough. */
 const stepsMax = 100_000
@@ -11,20 +11,20 @@ const stepsMax = 100_000
  * The few responses of a proof that contradict each other. A read that is left out allows more, and so does a write without its
  * response. So what remains is impossible by itself.
  */
-export function shrunk({ excerpt, line, effort }: Proof): Problem {
-  const lonely = lonelyIn(excerpt)
-  const weaker = (step: Step): readonly Step[] =>
-    step.kind === "change" && !step.parts.every(({ path }) => lonely.has(path)) ? withoutAnswer(step, true) : []
+export function shrinkProof({ excerpt, line, effort }: ImpossibilityProof): OrderingProblem {
+  const singleUse = findSingleUsePaths(excerpt)
+  const weaker = (step: OrderingStep): readonly OrderingStep[] =>
+    step.kind === "change" && !step.parts.every(({ path }) => singleUse.has(path)) ? withoutResponse(step, true) : []
   let tried = 0
   const isSpent = () => tried > stepsMax || effort.shouldStop()
 
-  function isStillImpossible(problem: Problem): boolean {
+  function isStillImpossible(problem: OrderingProblem): boolean {
     tried += problem.steps.length
     return isImpossible(problem, effort)
   }
 
   /** Takes the responses from halves, quarters and so on of some steps. */
-  function withLess(start: Problem, isMeant: (step: Step) => boolean): Problem {
+  function withLess(start: OrderingProblem, isMeant: (step: OrderingStep) => boolean): OrderingProblem {
     let now = start
     for (let size = start.steps.length; size > 1; ) {
       const meant = now.steps.filter((step) => !isHidden(step) && step.line !== line && isMeant(step))
@@ -40,8 +40,10 @@ export function shrunk({ excerpt, line, effort }: Proof): Problem {
 
   const cuts = excerpt.steps.flatMap(({ sent }) => (sent > 0 ? sent : [])).reverse()
   const cut =
-    cuts[firstWhere(cuts.length, (index) => !isSpent() && isStillImpossible(from(excerpt, cuts[index] as number)))]
-  const late = cut === undefined ? excerpt : from(excerpt, cut)
+    cuts[
+      findFirstIndex(cuts.length, (index) => !isSpent() && isStillImpossible(sliceFrom(excerpt, cuts[index] as number)))
+    ]
+  const late = cut === undefined ? excerpt : sliceFrom(excerpt, cut)
   // Reads go first, because each hidden write adds orders.
   return withLess(
     withLess(late, ({ kind }) => kind !== "change"),
@@ -50,7 +52,7 @@ export function shrunk({ excerpt, line, effort }: Proof): Problem {
 }
 
 /** The nodes that only one step names. If nodes are independent (`isFlat`), no other step can see a change to them, so shrinking may drop it. */
-function lonelyIn({ steps, isFlat }: Problem): ReadonlySet<string | undefined> {
+function findSingleUsePaths({ steps, isFlat }: OrderingProblem): ReadonlySet<string | undefined> {
   const times = new Map<string, number>()
   for (const path of isFlat ? steps.flatMap(pathsOf) : []) times.set(path, (times.get(path) ?? 0) + 1)
   return new Set([...times].flatMap(([path, count]) => (count === 1 ? path : [])))

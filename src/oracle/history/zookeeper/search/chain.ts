@@ -1,28 +1,28 @@
-import type { Trail } from "./trail.ts"
+import type { UndoTrail } from "./trail.ts"
 
 /** A list from which any item can be taken at once, and put back by a trail. */
-export interface Chain<T> {
-  next: Link<T> | undefined
+export interface UndoableList<T> {
+  next: UndoableListLink<T> | undefined
   /** Only for building it. */
-  last: Link<T> | undefined
+  last: UndoableListLink<T> | undefined
 }
 
-export interface Link<T> {
+export interface UndoableListLink<T> {
   readonly item: T
-  previous: { next: Link<T> | undefined }
-  next: Link<T> | undefined
+  previous: { next: UndoableListLink<T> | undefined }
+  next: UndoableListLink<T> | undefined
 }
 
-export const newChain = <T>(): Chain<T> => ({ next: undefined, last: undefined })
+export const newChain = <T>(): UndoableList<T> => ({ next: undefined, last: undefined })
 
-export function append<T>(chain: Chain<T>, item: T): Link<T> {
+export function append<T>(chain: UndoableList<T>, item: T): UndoableListLink<T> {
   const link = { item, previous: chain.last ?? chain, next: undefined }
   link.previous.next = link
   chain.last = link
   return link
 }
 
-export function unlink<T>(trail: Trail, { previous, next }: Link<T>): void {
+export function unlink<T>(trail: UndoTrail, { previous, next }: UndoableListLink<T>): void {
   trail.set(previous, "next", next)
   if (next !== undefined) trail.set(next, "previous", previous)
 }

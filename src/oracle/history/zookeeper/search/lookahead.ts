@@ -1,35 +1,39 @@
-import type { Need } from "../model/facts.ts"
-import { type Listing, lists } from "../steps/step.ts"
-import type { Chain } from "./chain.ts"
-import type { Plan, Task } from "./plan.ts"
-import type { Node, Tree } from "./tree.ts"
+import type { NodePrecondition } from "../model/facts.ts"
+import { type ChildListing, lists } from "../steps/step.ts"
+import type { UndoableList } from "./chain.ts"
+import type { OrderingPlan, OrderingTask } from "./plan.ts"
+import type { SearchTree, SearchTreeNode } from "./tree.ts"
 
 /** Finds a step that can never get its place, now that a node is as it is. */
-export type Lookahead = (node: Node) => Task | undefined
+export type Lookahead = (node: SearchTreeNode) => OrderingTask | undefined
 
 /**
  * A search that has put two changes in the wrong order would try all orders of unrelated steps before it went back. So it looks
  * at the next `depth` steps that need something of a changed node, and asks whether the writes that are left can still give
  * them that in time.
  */
-export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan, depth: number): Lookahead {
-  const isInTime = (chain: Chain<Task> | undefined, line: number): boolean =>
+export function newLookahead(
+  tree: SearchTree,
+  { agendas, families, sessionOf }: OrderingPlan,
+  depth: number,
+): Lookahead {
+  const isInTime = (chain: UndoableList<OrderingTask> | undefined, line: number): boolean =>
     chain?.next !== undefined && chain.next.item.step.after <= line
 
-  function canCome({ id, parent, number }: Node, line: number): boolean {
+  function canCome({ id, parent, number }: SearchTreeNode, line: number): boolean {
     if (isInTime(agendas[id]?.creates, line)) return true
     if (parent === undefined || number === undefined || !isInTime(families[parent.id]?.creates, line)) return false
     return number >= parent.known.next || canCome(parent, line)
   }
 
-  function canGo(node: Node, line: number): boolean {
+  function canGo(node: SearchTreeNode, line: number): boolean {
     const { session } = node.known
     if (session !== undefined && sessionOf(session).lastsUntil <= line) return true
     return isInTime(agendas[node.id]?.deletes, line) || isInTime(node.parent && families[node.parent.id]?.deletes, line)
   }
 
   /** Whether enough other writes can set a node before a task, and give it the value that the task needs. */
-  function canBeSet(node: Node, task: Task, times: number, value: unknown): boolean {
+  function canBeSet(node: SearchTreeNode, task: OrderingTask, times: number, value: unknown): boolean {
     let missing = times
     let hasValue = value === undefined
     for (let link = agendas[node.id]?.sets.next; link !== undefined; link = link.next) {
@@ -42,7 +46,7 @@ export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan,
     return false
   }
 
-  function canMeet(node: Node, task: Task, { facts, notVersion }: Need): boolean {
+  function canMeet(node: SearchTreeNode, task: OrderingTask, { facts, notVersion }: NodePrecondition): boolean {
     const { line } = task.step
     const exists = tree.exists(node)
     if (exists === undefined || (!exists && !facts.exists)) return true
@@ -57,20 +61,20 @@ export function newLookahead(tree: Tree, { agendas, families, sessionOf }: Plan,
     return canCome(node, line) && canGo(node, line)
   }
 
-  function canList(node: Node, { step }: Task): boolean {
+  function canList(node: SearchTreeNode, { step }: OrderingTask): boolean {
     const exists = tree.exists(node)
-    if (exists === undefined || exists === lists(step.listing as Listing, node.name)) return true
+    if (exists === undefined || exists === lists(step.listing as ChildListing, node.name)) return true
     return exists ? canGo(node, step.line) : canCome(node, step.line)
   }
 
-  function firstOf<T>(chain: Chain<T> | undefined, isLost: (item: T) => boolean): T | undefined {
+  function firstOf<T>(chain: UndoableList<T> | undefined, isLost: (item: T) => boolean): T | undefined {
     for (let link = chain?.next, left = depth; link !== undefined && left > 0; link = link.next, left -= 1)
       if (isLost(link.item)) return link.item
     return undefined
   }
 
   return (node) =>
-    firstOf(agendas[node.id]?.needs, ({ task, need }) => !canMeet(node, task, need))?.task ??
+    firstOf(agendas[node.id]?.preconditions, ({ task, precondition }) => !canMeet(node, task, precondition))?.task ??
     firstOf(node.parent && families[node.parent.id]?.listings, (task) => !canList(node, task)) ??
     firstOf(
       families[node.id]?.numbered,

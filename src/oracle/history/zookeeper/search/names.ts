@@ -1,19 +1,19 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
 import { firstNotBelow } from "../model/nodes.ts"
-import { numberIn } from "../model/numbered-names.ts"
-import type { Write } from "../model/operations.ts"
+import { parseSequenceNumber } from "../model/numbered-names.ts"
+import type { VisibleTreeWrite } from "../model/operations.ts"
 import { pathsOf } from "../steps/needs.ts"
-import { childPath, type Step } from "../steps/step.ts"
-import type { Tree } from "./tree.ts"
+import { childPath, type OrderingStep } from "../steps/step.ts"
+import type { SearchTree } from "./tree.ts"
 
 /** Lists names that a sequential node can have: up to `most` of them, the likeliest first. */
-export type Names = (write: Write, most: number) => readonly string[]
+export type SequentialNameFinder = (write: VisibleTreeWrite, most: number) => readonly string[]
 
 /** A name matters only if some step mentions it. All others are the same as one that is no path. */
-export function newNames(steps: readonly Step[], tree: Tree): Names {
+export function newNameFinder(steps: readonly OrderingStep[], tree: SearchTree): SequentialNameFinder {
   let mentioned: ReadonlyMap<string, readonly string[]> | undefined
   return ({ f, path: start }, most) => {
-    mentioned ??= numberedIn(steps)
+    mentioned ??= groupNumberedPaths(steps)
     const all = mentioned.get(start) ?? []
     const next = f === "create" ? tree.nodeAt(parentOf(start)).known.next : 0
     const lowest = `${start}${String(next).padStart(10, "0")}`
@@ -23,7 +23,7 @@ export function newNames(steps: readonly Step[], tree: Tree): Names {
 }
 
 /** The paths that end with a number, sorted, by what comes before the number. */
-function numberedIn(steps: readonly Step[]): ReadonlyMap<string, readonly string[]> {
+function groupNumberedPaths(steps: readonly OrderingStep[]): ReadonlyMap<string, readonly string[]> {
   const paths = new Set<string>()
   const listed = new Map<string, Set<string>>()
   for (const step of steps) {
@@ -35,7 +35,7 @@ function numberedIn(steps: readonly Step[]): ReadonlyMap<string, readonly string
   }
   for (const [path, names] of listed) for (const name of names) paths.add(childPath(path, name))
   const found = new Map<string, string[]>()
-  for (const path of [...paths].filter((one) => numberIn(one) !== undefined).sort()) {
+  for (const path of [...paths].filter((one) => parseSequenceNumber(one) !== undefined).sort()) {
     const all = found.get(path.slice(0, -10)) ?? []
     found.set(path.slice(0, -10), all)
     all.push(path)

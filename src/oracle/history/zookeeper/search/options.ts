@@ -1,25 +1,25 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import { never, type Step } from "../steps/step.ts"
-import type { Chain } from "./chain.ts"
-import type { Plan, Task } from "./plan.ts"
-import type { Trail } from "./trail.ts"
-import type { Tree } from "./tree.ts"
+import { never, type OrderingStep } from "../steps/step.ts"
+import type { UndoableList } from "./chain.ts"
+import type { OrderingPlan, OrderingTask } from "./plan.ts"
+import type { UndoTrail } from "./trail.ts"
+import type { SearchTree } from "./tree.ts"
 
 /** The steps that can come next in the order. */
-export interface Options {
+export interface CandidateSteps {
   /** The first line whose step has no place yet. Every step that was sent later comes after that one. */
   frontier(): number
   /** Takes in the clients and the hidden steps that the frontier has reached. */
   advance(): void
   /** For each client that is at work, the steps that it has left. */
-  clients(): readonly Chain<Task>[]
+  clients(): readonly UndoableList<OrderingTask>[]
   /** The likeliest first. The search must be in the same state each time that it takes one. */
-  all(): Iterable<Task>
+  all(): Iterable<OrderingTask>
   /** The step with the lowest zxid among the next ones of all clients. */
-  lowest(): Task | undefined
+  lowest(): OrderingTask | undefined
 }
 
-export interface Limits {
+export interface CandidateLimits {
   /** How many lines before its first request a client may have read the tree. */
   readonly reach: number
   /** How many hidden steps, and how many names of a sequential node, are tried at one place. */
@@ -27,20 +27,25 @@ export interface Limits {
 }
 
 /** `leavesOut` is called if a limit hides an option. */
-export function newOptions(
-  trail: Trail,
-  tree: Tree,
-  plan: Plan,
-  { reach, breadth }: Limits,
+export function newCandidates(
+  trail: UndoTrail,
+  tree: SearchTree,
+  plan: OrderingPlan,
+  { reach, breadth }: CandidateLimits,
   leavesOut: () => void,
-): Options {
+): CandidateSteps {
   const frontier = (): number => plan.due.next?.item.step.line ?? never
-  const firstOf = (client: Chain<Task>): Step => client.next?.item.step as Step
+  const firstOf = (client: UndoableList<OrderingTask>): OrderingStep => client.next?.item.step as OrderingStep
   const sleeping = [...plan.clients.values()]
     .map((client) => ({ client, wakes: Math.max(firstOf(client).after, firstOf(client).sent - reach) }))
     .sort((a, b) => a.wakes - b.wakes)
   if (sleeping.some(({ client, wakes }) => wakes > Math.max(firstOf(client).after, frontier()))) leavesOut()
-  const state = { clients: [] as readonly Chain<Task>[], woken: 0, hidden: [] as readonly Task[], reached: 0 }
+  const state = {
+    clients: [] as readonly UndoableList<OrderingTask>[],
+    woken: 0,
+    hidden: [] as readonly OrderingTask[],
+    reached: 0,
+  }
 
   function advance(): void {
     const line = frontier()
@@ -54,8 +59,8 @@ export function newOptions(
     }
   }
 
-  function lowest(): Task | undefined {
-    let found: Task | undefined
+  function lowest(): OrderingTask | undefined {
+    let found: OrderingTask | undefined
     for (const { next } of state.clients) {
       const task = next?.item.step.zxid === undefined ? next?.next?.item : next.item
       if (task !== undefined && rankOf(task.step) < (found ? rankOf(found.step) : never)) found = task
@@ -63,18 +68,18 @@ export function newOptions(
     return found
   }
 
-  function hiddenSteps(): readonly Task[] {
-    const hasEffect = ({ ends, session }: Step) =>
+  function hiddenSteps(): readonly OrderingTask[] {
+    const hasEffect = ({ ends, session }: OrderingStep) =>
       !ends || plan.sessionOf(session).nodes.some(({ known }) => known.session === session)
     return state.hidden.filter(({ isDone, previous, step }) => !isDone && previous?.isDone !== false && hasEffect(step))
   }
 
-  function* all(): Iterable<Task> {
-    const first = plan.due.next?.item as Task
+  function* all(): Iterable<OrderingTask> {
+    const first = plan.due.next?.item as OrderingTask
     const line = frontier()
     const low = lowest()
     const most = low === undefined ? never : rankOf(low.step)
-    const hasRoom = ({ step }: Task): boolean =>
+    const hasRoom = ({ step }: OrderingTask): boolean =>
       step.zxid === undefined
         ? !step.isWrite || step.kind === "look" || 2 * (tree.now.zxid + 1) <= most
         : rankOf(step) <= most
@@ -82,11 +87,11 @@ export function newOptions(
       next && next.item.step.after <= line && hasRoom(next.item) ? next.item : [],
     )
     next.sort((a, b) => a.step.line - b.step.line)
-    let best: Task | undefined
+    let best: OrderingTask | undefined
     if (low !== undefined && next.includes(low)) best = low
     else if (next[0] === first) best = first
     if (best !== undefined) yield best
-    const isNear = (task: Task) => areRelated(task.step, first.step)
+    const isNear = (task: OrderingTask) => areRelated(task.step, first.step)
     const hidden = hiddenSteps().filter(hasRoom)
     const near = hidden.filter(isNear)
     const far = hidden.filter((task) => !isNear(task))
@@ -101,15 +106,17 @@ export function newOptions(
 }
 
 /** The change with a zxid comes before the reads with that zxid. */
-function rankOf({ zxid, kind }: Step): number {
+function rankOf({ zxid, kind }: OrderingStep): number {
   if (zxid === undefined) return never
   return kind === "change" ? 2 * zxid - 1 : 2 * zxid
 }
 
 /** Whether a step is likely to be the one that another waits for. */
-function areRelated(one: Step, other: Step): boolean {
+function areRelated(one: OrderingStep, other: OrderingStep): boolean {
   if (one.client === other.client) return true
-  const paths = [...other.needs, ...other.watches, ...other.parts.map(({ write }) => write)].map(({ path }) => path)
+  const paths = [...other.preconditions, ...other.watches, ...other.parts.map(({ write }) => write)].map(
+    ({ path }) => path,
+  )
   return one.parts.some(({ write, path }) =>
     paths.some(
       (mine) => mine === path || (write.f !== "set" && (parentOf(write.path) === mine || mine.startsWith(write.path))),

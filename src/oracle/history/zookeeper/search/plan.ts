@@ -1,102 +1,109 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import { paced } from "../../read/limits.ts"
-import type { Need } from "../model/facts.ts"
-import { needsBefore } from "../steps/needs.ts"
-import { blankStep, isHidden, isVanishing, type Part, type Session, type Step } from "../steps/step.ts"
-import { append, type Chain, type Link, newChain } from "./chain.ts"
-import type { Node, Tree } from "./tree.ts"
+import { iterateUntilStopped } from "../../read/limits.ts"
+import type { NodePrecondition } from "../model/facts.ts"
+import { listPreconditions } from "../steps/needs.ts"
+import {
+  blankStep,
+  isEphemeralRemoval,
+  isHidden,
+  type OrderingSession,
+  type OrderingStep,
+  type OrderingWrite,
+} from "../steps/step.ts"
+import { append, newChain, type UndoableList, type UndoableListLink } from "./chain.ts"
+import type { SearchTree, SearchTreeNode } from "./tree.ts"
 
 /** A step in one search. */
-export interface Task {
+export interface OrderingTask {
   readonly id: number
-  readonly step: Step
+  readonly step: OrderingStep
   /** Whether it has its place. A hidden step is also done when it is too late for it. */
   isDone: boolean
   /** The answered step that it must follow, for a hidden step. */
-  previous: Task | undefined
+  previous: OrderingTask | undefined
   /** Its places in all chains, which it leaves when it is done. */
-  readonly links: Link<unknown>[]
+  readonly links: UndoableListLink<unknown>[]
 }
 
 /** The steps that are not done and concern one node. Those that change it are in the order in which they were sent. */
-export interface Agenda {
+export interface NodeAgenda {
   /** In the order of their responses. */
-  readonly needs: Chain<{ readonly task: Task; readonly need: Need }>
-  readonly creates: Chain<Task>
-  readonly sets: Chain<Task>
-  readonly deletes: Chain<Task>
+  readonly preconditions: UndoableList<{ readonly task: OrderingTask; readonly precondition: NodePrecondition }>
+  readonly creates: UndoableList<OrderingTask>
+  readonly sets: UndoableList<OrderingTask>
+  readonly deletes: UndoableList<OrderingTask>
 }
 
 /** The same for the children of a node. */
-export interface FamilyAgenda {
-  readonly listings: Chain<Task>
+export interface ChildrenAgenda {
+  readonly listings: UndoableList<OrderingTask>
   /** Sequential children, in the order of their responses. */
-  readonly numbered: Chain<{ readonly task: Task; readonly number: number }>
+  readonly numbered: UndoableList<{ readonly task: OrderingTask; readonly number: number }>
   /** The creations and deletions of sequential children whose names nobody was told. */
-  readonly creates: Chain<Task>
-  readonly deletes: Chain<Task>
+  readonly creates: UndoableList<OrderingTask>
+  readonly deletes: UndoableList<OrderingTask>
 }
 
 export interface SessionPlan {
-  readonly hidden: Chain<Task>
+  readonly hidden: UndoableList<OrderingTask>
   /** It cannot end before this line. */
   lastsUntil: number
   /** Its ephemeral nodes. Some may be gone. */
-  nodes: readonly Node[]
+  nodes: readonly SearchTreeNode[]
 }
 
 /** All that a search has left to do, in the orders in which it looks things up. */
-export interface Plan {
+export interface OrderingPlan {
   /** The answered steps and the events, by line. */
-  readonly due: Chain<Task>
+  readonly due: UndoableList<OrderingTask>
   /** For each client, its answered steps. */
-  readonly clients: ReadonlyMap<string, Chain<Task>>
+  readonly clients: ReadonlyMap<string, UndoableList<OrderingTask>>
   /** By the line after which they can happen. The end of each session that has ephemeral nodes is one of them. */
-  readonly hidden: readonly Task[]
-  readonly events: ReadonlyMap<number, Task>
-  sessionOf(session: Session): SessionPlan
+  readonly hidden: readonly OrderingTask[]
+  readonly events: ReadonlyMap<number, OrderingTask>
+  sessionOf(session: OrderingSession): SessionPlan
   /** By the id of the node. */
-  readonly agendas: readonly (Agenda | undefined)[]
-  readonly families: readonly (FamilyAgenda | undefined)[]
+  readonly agendas: readonly (NodeAgenda | undefined)[]
+  readonly families: readonly (ChildrenAgenda | undefined)[]
 }
 
-export function planOf(steps: readonly Step[], tree: Tree, shouldStop: () => boolean): Plan {
-  const due = newChain<Task>()
-  const clients = new Map<string, Chain<Task>>()
-  const sessions = new Map<Session, SessionPlan>()
-  const events = new Map<number, Task>()
-  const hidden: Task[] = []
-  const agendas: (Agenda | undefined)[] = []
-  const families: (FamilyAgenda | undefined)[] = []
-  const lastOf = new Map<Session, Task>()
-  const closed = new Set<Session>()
-  const link = <T>({ links }: Task, chain: Chain<T>, item: T) => links.push(append(chain, item))
+export function createPlan(steps: readonly OrderingStep[], tree: SearchTree, shouldStop: () => boolean): OrderingPlan {
+  const due = newChain<OrderingTask>()
+  const clients = new Map<string, UndoableList<OrderingTask>>()
+  const sessions = new Map<OrderingSession, SessionPlan>()
+  const events = new Map<number, OrderingTask>()
+  const hidden: OrderingTask[] = []
+  const agendas: (NodeAgenda | undefined)[] = []
+  const families: (ChildrenAgenda | undefined)[] = []
+  const lastOf = new Map<OrderingSession, OrderingTask>()
+  const closed = new Set<OrderingSession>()
+  const link = <T>({ links }: OrderingTask, chain: UndoableList<T>, item: T) => links.push(append(chain, item))
 
-  function sessionOf(session: Session): SessionPlan {
+  function sessionOf(session: OrderingSession): SessionPlan {
     const plan = sessions.get(session) ?? { hidden: newChain(), lastsUntil: 0, nodes: [] }
     sessions.set(session, plan)
     return plan
   }
 
-  function agendaOf(path: string): Agenda {
+  function agendaOf(path: string): NodeAgenda {
     const { id } = tree.nodeAt(path)
-    agendas[id] ??= { needs: newChain(), creates: newChain(), sets: newChain(), deletes: newChain() }
+    agendas[id] ??= { preconditions: newChain(), creates: newChain(), sets: newChain(), deletes: newChain() }
     return agendas[id]
   }
 
-  function familyOf(path: string): FamilyAgenda {
+  function familyOf(path: string): ChildrenAgenda {
     const { id } = tree.nodeAt(path)
     families[id] ??= { listings: newChain(), numbered: newChain(), creates: newChain(), deletes: newChain() }
     return families[id]
   }
 
-  function addWrite(task: Task, { write, path }: Part): void {
+  function addWrite(task: OrderingTask, { write, path }: OrderingWrite): void {
     if (path === undefined)
       link(task, familyOf(parentOf(write.path))[write.f === "create" ? "creates" : "deletes"], task)
     else if (write.f !== "check") link(task, agendaOf(path)[`${write.f}s`], task)
   }
 
-  function addSent(task: Task): void {
+  function addSent(task: OrderingTask): void {
     const { step } = task
     const session = sessionOf(step.session)
     if (step.kind === "event") events.set(step.line, task)
@@ -114,45 +121,52 @@ export function planOf(steps: readonly Step[], tree: Tree, shouldStop: () => boo
     }
   }
 
-  function addAnswered(task: Task): void {
+  function addAnswered(task: OrderingTask): void {
     const { step } = task
     link(task, due, task)
-    for (const need of needsBefore(step)) link(task, agendaOf(need.path).needs, { task, need })
+    for (const precondition of listPreconditions(step))
+      link(task, agendaOf(precondition.path).preconditions, { task, precondition })
     if (step.listing !== undefined) link(task, familyOf(step.listing.path).listings, task)
     for (const { write, number } of step.parts)
       if (number !== undefined) link(task, familyOf(parentOf(write.path)).numbered, { task, number })
   }
 
-  const tasks = withKnownWatches(steps.filter((step) => !isVanishing(step))).map(taskOf)
-  for (const task of paced(tasks, shouldStop)) addSent(task)
+  const tasks = withKnownWatches(steps.filter((step) => !isEphemeralRemoval(step))).map(createTask)
+  for (const task of iterateUntilStopped(tasks, shouldStop)) addSent(task)
   const owners = new Set(
     steps.flatMap(({ kind, parts, session }) => (kind === "change" && parts.some(isEphemeral) ? session : [])),
   )
   const ends = [...owners]
     .filter((session) => !closed.has(session))
-    .map((session): Step => ({ ...blankStep, kind: "change", session, ends: true }))
-  for (const end of [...ends, ...steps.filter(isVanishing)]) {
-    const task = taskOf({ ...end, after: sessionOf(end.session).lastsUntil }, tasks.length)
+    .map((session): OrderingStep => ({ ...blankStep, kind: "change", session, ends: true }))
+  for (const end of [...ends, ...steps.filter(isEphemeralRemoval)]) {
+    const task = createTask({ ...end, after: sessionOf(end.session).lastsUntil }, tasks.length)
     task.previous = lastOf.get(end.session)
     tasks.push(task)
     hidden.push(task)
   }
   const changes = tasks.filter(({ step }) => step.kind === "change").sort(byAfter)
-  for (const task of paced(changes, shouldStop)) for (const part of task.step.parts) addWrite(task, part)
+  for (const task of iterateUntilStopped(changes, shouldStop)) for (const part of task.step.parts) addWrite(task, part)
   const answered = tasks.filter(({ step }) => !isHidden(step)).sort((a, b) => a.step.line - b.step.line)
-  for (const task of paced(answered, shouldStop)) addAnswered(task)
+  for (const task of iterateUntilStopped(answered, shouldStop)) addAnswered(task)
   hidden.sort(byAfter)
   return { due, clients, hidden, events, sessionOf, agendas, families }
 }
 
-const byAfter = (a: Task, b: Task): number => a.step.after - b.step.after
+const byAfter = (a: OrderingTask, b: OrderingTask): number => a.step.after - b.step.after
 
-const isEphemeral = ({ write }: Part): boolean => write.f === "create" && write.ephemeral === true
+const isEphemeral = ({ write }: OrderingWrite): boolean => write.f === "create" && write.ephemeral === true
 
-const taskOf = (step: Step, id: number): Task => ({ id, step, isDone: false, previous: undefined, links: [] })
+const createTask = (step: OrderingStep, id: number): OrderingTask => ({
+  id,
+  step,
+  isDone: false,
+  previous: undefined,
+  links: [],
+})
 
 /** In a part of a history, an event says nothing if the read that set its watch is missing. */
-function withKnownWatches(steps: readonly Step[]): readonly Step[] {
+function withKnownWatches(steps: readonly OrderingStep[]): readonly OrderingStep[] {
   const set = new Set(steps.flatMap(({ kind, watches }) => (kind === "event" ? [] : watches)))
   return steps.filter(({ watches }) => watches.every((watch) => set.has(watch)))
 }

@@ -1,17 +1,17 @@
-import type { Step } from "../steps/step.ts"
-import { newNames } from "./names.ts"
-import { type Limits, newOptions } from "./options.ts"
-import { type Choices, newPlace } from "./placing.ts"
-import { planOf, type Task } from "./plan.ts"
+import type { OrderingStep } from "../steps/step.ts"
+import { newNameFinder } from "./names.ts"
+import { type CandidateLimits, newCandidates } from "./options.ts"
+import { newPlacer, type PlacementChoices } from "./placing.ts"
+import { createPlan, type OrderingTask } from "./plan.ts"
 import { fingerprintKeys, newTrail } from "./trail.ts"
-import { type Node, newTree, type Start, type Tree } from "./tree.ts"
+import { type InitialSearchTree, newTree, type SearchTree, type SearchTreeNode } from "./tree.ts"
 
 /** A history, or a part of one that allows at least as much. */
-export interface Problem extends Start {
-  readonly steps: readonly Step[]
+export interface OrderingProblem extends InitialSearchTree {
+  readonly steps: readonly OrderingStep[]
 }
 
-export interface Effort extends Limits {
+export interface OrderingLimits extends CandidateLimits {
   /** How many steps a search may try without getting further than before. */
   readonly stepLimit: number
   /** How many later steps it looks at for each changed node. */
@@ -20,27 +20,27 @@ export interface Effort extends Limits {
 }
 
 /** A step that was in the way where a search got furthest. */
-export interface Suspect {
-  readonly step: Step
+export interface SuspectStep {
+  readonly step: OrderingStep
   readonly path?: string | undefined
 }
 
-export type Outcome =
+export type OrderingOutcome =
   | {
       readonly kind: "ordered"
       /** The tree at the end of the order. */
-      readonly tree: Tree
+      readonly tree: SearchTree
       /** Takes back the last steps, up to a change. Returns those that were answered, or nothing at the start. */
-      back(): readonly Step[] | undefined
+      back(): readonly OrderingStep[] | undefined
     }
-  | ({ readonly kind: "impossible" } & Furthest)
+  | ({ readonly kind: "impossible" } & OrderingProgress)
   /** The effort did not suffice. If it was the step limit that ended, the search can go on with more. */
-  | ({ readonly kind: "stuck"; readonly resume?: (stepLimit: number) => Outcome } & Furthest)
+  | ({ readonly kind: "stuck"; readonly resume?: (stepLimit: number) => OrderingOutcome } & OrderingProgress)
 
 /** How far a search has come. All lines before `line` are explained. */
-export interface Furthest {
+export interface OrderingProgress {
   readonly line: number
-  readonly suspects: readonly Suspect[]
+  readonly suspects: readonly SuspectStep[]
 }
 
 /** A place in the order, and the steps that were not yet tried there. */
@@ -60,20 +60,20 @@ const stopCheckInterval = 64
  * Looks for one order of all steps, depth first. Zxids leave hardly any choice, and neither do versions. A read that fits is
  * placed at once, and a state that has led nowhere is not entered again.
  */
-export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
+export function search({ steps, ...start }: OrderingProblem, effort: OrderingLimits): OrderingOutcome {
   const trail = newTrail()
   const tree = newTree(trail, start)
-  const plan = planOf(steps, tree, effort.shouldStop)
-  const names = newNames(steps, tree)
-  const furthest = { line: 0, tries: 0, suspects: [] as Suspect[] }
-  const placed: Step[] = []
+  const plan = createPlan(steps, tree, effort.shouldStop)
+  const names = newNameFinder(steps, tree)
+  const furthest = { line: 0, tries: 0, suspects: [] as SuspectStep[] }
+  const placed: OrderingStep[] = []
   let isComplete = true
-  const options = newOptions(trail, tree, plan, effort, () => {
+  const options = newCandidates(trail, tree, plan, effort, () => {
     isComplete = false
   })
-  const place = newPlace(trail, tree, plan, effort.depth, suspect)
+  const place = newPlacer(trail, tree, plan, effort.depth, suspect)
 
-  function suspect({ step }: Task, node?: Node): void {
+  function suspect({ step }: OrderingTask, node?: SearchTreeNode): void {
     const { suspects, line } = furthest
     const isKnown = suspects.some((one) => one.step === step && (one.path !== undefined || node === undefined))
     if (options.frontier() >= line && suspects.length < suspectsMax && !isKnown)
@@ -81,10 +81,10 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
   }
 
   /** Tries a step in each way. The caller takes each try back. */
-  function* triesOf(task: Task): Generator<boolean> {
+  function* triesOf(task: OrderingTask): Generator<boolean> {
     const picks: { index: number; readonly count: number }[] = []
     let at = 0
-    const choices: Choices = {
+    const choices: PlacementChoices = {
       pick(count) {
         picks[at] ??= { index: 0, count }
         const index = picks[at]?.index ?? 0
@@ -116,18 +116,18 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
   }
 
   /** Places a read-only step now if that takes no possibility from any other step. */
-  function placesAtOnce(task: Task): boolean {
+  function placesAtOnce(task: OrderingTask): boolean {
     const { kind, after, zxid = 0, watches, isWrite, session } = task.step
     if (kind !== "look" || after > options.frontier() || zxid > tree.now.zxid || watches.length > 0) return false
     if (isWrite && (plan.sessionOf(session).hidden.next?.item.step.sent ?? after) < after) return false
     const mark = trail.mark()
     const length = placed.length
-    let { lessons } = tree.now
+    let { learnedFacts } = tree.now
     for (const fits of triesOf(task)) {
-      if (fits && lessons === tree.now.lessons) return true
+      if (fits && learnedFacts === tree.now.learnedFacts) return true
       trail.backTo(mark)
       placed.length = length
-      lessons = tree.now.lessons
+      learnedFacts = tree.now.learnedFacts
     }
     return false
   }
@@ -165,13 +165,13 @@ export function search({ steps, ...start }: Problem, effort: Effort): Outcome {
     return false
   }
 
-  function back(): readonly Step[] | undefined {
+  function back(): readonly OrderingStep[] | undefined {
     const fork = forks.pop()
     if (fork !== undefined) trail.backTo(fork.mark)
     return fork && placed.splice(fork.placed)
   }
 
-  function resume(stepLimit: number): Outcome {
+  function resume(stepLimit: number): OrderingOutcome {
     for (let fork = forks.at(-1), count = 1; fork !== undefined; fork = forks.at(-1), count += 1) {
       furthest.tries += 1
       if (furthest.tries > stepLimit) return { kind: "stuck", ...furthest, resume }

@@ -2,7 +2,7 @@
 export const fingerprintKeys = { watch: -1, task: -2, zxid: -3 } as const
 
 /** Makes every change of a search, so that the search can go back to an earlier state. */
-export interface Trail {
+export interface UndoTrail {
   set<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): void
   /** Adds a feature to the fingerprint, or takes it away again. */
   toggle(feature: number, value: number): void
@@ -12,7 +12,7 @@ export interface Trail {
   backTo(mark: number): void
 }
 
-export function newTrail(): Trail {
+export function newTrail(): UndoTrail {
   /** Three entries for each change: the object, the key and the old value. */
   const log: unknown[] = []
   const print = { low: 0, high: 0 }
@@ -27,8 +27,8 @@ export function newTrail(): Trail {
     toggle(feature, value) {
       const low = value | 0
       const high = (value / 2 ** 32) | 0
-      set(print, "low", print.low ^ mixed(mixed(mixed(1, feature), low), high))
-      set(print, "high", print.high ^ mixed(mixed(mixed(2, high), low), feature))
+      set(print, "low", print.low ^ mix(mix(mix(1, feature), low), high))
+      set(print, "high", print.high ^ mix(mix(mix(2, high), low), feature))
     },
     fingerprint: () => (print.high >>> 11) * 2 ** 32 + (print.low >>> 0),
     mark: () => log.length,
@@ -44,7 +44,7 @@ export function newTrail(): Trail {
 }
 
 /** A hash of 32 bits with one more number in it. */
-export function mixed(hash: number, next: number): number {
+export function mix(hash: number, next: number): number {
   const first = Math.imul(hash ^ Math.imul(next ^ (next >>> 16), 0x85ebca6b), 0xc2b2ae35)
   const second = Math.imul(first ^ (first >>> 15), 0x27d4eb2f)
   return second ^ (second >>> 13)

@@ -1,14 +1,14 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Facts, Need } from "../model/facts.ts"
-import { numberIn } from "../model/numbered-names.ts"
-import type { Shown } from "../model/operations.ts"
-import { childPath, type Listing, nameOf, type Session } from "../steps/step.ts"
-import { mixed, type Trail } from "./trail.ts"
+import type { NodeFacts, NodePrecondition } from "../model/facts.ts"
+import { parseSequenceNumber } from "../model/numbered-names.ts"
+import type { ObservedNodeFields } from "../model/operations.ts"
+import { type ChildListing, childPath, nameOf, type OrderingSession } from "../steps/step.ts"
+import { mix, type UndoTrail } from "./trail.ts"
 
 /** What is known of a node at one place in the order. Undefined is unknown, until a response shows it. */
-export type Known = { readonly [F in keyof Shown | "exists"]-?: Facts[F] | undefined } & {
+export type KnownNodeState = { readonly [F in keyof ObservedNodeFields | "exists"]-?: NodeFacts[F] | undefined } & {
   /** The session that created an ephemeral node. */
-  readonly session: Session | undefined
+  readonly session: OrderingSession | undefined
   /** Whether each child that is not known to exist is absent. */
   readonly isListed: boolean
   /** Whether ZooKeeper has chosen its name. */
@@ -19,7 +19,7 @@ export type Known = { readonly [F in keyof Shown | "exists"]-?: Facts[F] | undef
   readonly pzxidMin: number
 }
 
-export const unknown: Known = {
+export const unknown: KnownNodeState = {
   exists: undefined,
   value: undefined,
   version: undefined,
@@ -37,25 +37,25 @@ export const unknown: Known = {
   pzxidMin: 0,
 }
 
-export const absent: Known = { ...unknown, exists: false }
+export const absent: KnownNodeState = { ...unknown, exists: false }
 
-export interface Node {
+export interface SearchTreeNode {
   readonly id: number
   readonly path: string
   readonly name: string
   /** The number at the end of its name. */
   readonly number: number | undefined
-  readonly parent: Node | undefined
+  readonly parent: SearchTreeNode | undefined
   /** All children that a step has mentioned, by name. */
-  children: Map<string, Node> | undefined
+  children: Map<string, SearchTreeNode> | undefined
   /** How many of them are known to exist. */
   count: number
-  known: Known
+  known: KnownNodeState
   hash: number
 }
 
 /** The tree before the first step. */
-export interface Start {
+export interface InitialSearchTree {
   /** The nodes that exist. Without it, any may. */
   readonly nodes?: readonly string[] | undefined
   /** Whether the steps are about some nodes only. Then nothing ties a node to its parent or its children. */
@@ -63,28 +63,28 @@ export interface Start {
 }
 
 /** The one tree that a search changes, and takes back. */
-export interface Tree {
+export interface SearchTree {
   readonly isFlat: boolean
   /** The last zxid, or the lowest that it can be. `learnedFacts` grows whenever a response shows something unknown. */
-  readonly now: { zxid: number; lessons: number }
-  all(): Iterable<Node>
-  nodeAt(path: string): Node
-  exists(node: Node): boolean | undefined
-  put(node: Node, known: Known): void
+  readonly now: { zxid: number; learnedFacts: number }
+  all(): Iterable<SearchTreeNode>
+  nodeAt(path: string): SearchTreeNode
+  exists(node: SearchTreeNode): boolean | undefined
+  put(node: SearchTreeNode, known: KnownNodeState): void
   /** Whether a node can meet a precondition. If so, it does from now on. */
-  requires(node: Node, need: Omit<Need, "path">): boolean
+  requires(node: SearchTreeNode, precondition: Omit<NodePrecondition, "path">): boolean
   /** The same for its children. */
-  requiresListing(listing: Listing): boolean
+  requiresListing(listing: ChildListing): boolean
   raise(zxid: number): void
 }
 
-export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): Tree {
-  const nodes = new Map<string, Node>()
+export function newTree(trail: UndoTrail, { nodes: first, isFlat = false }: InitialSearchTree): SearchTree {
+  const nodes = new Map<string, SearchTreeNode>()
   const codes = new Map<unknown, number>()
-  const now = { zxid: 0, lessons: 0 }
+  const now = { zxid: 0, learnedFacts: 0 }
   const before = first === undefined ? unknown : absent
 
-  function nodeAt(path: string): Node {
+  function nodeAt(path: string): SearchTreeNode {
     const known = nodes.get(path)
     if (known !== undefined) return known
     const parent = path === "/" ? undefined : nodeAt(parentOf(path))
@@ -92,7 +92,7 @@ export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): 
       id: nodes.size,
       path,
       name: nameOf(path),
-      number: numberIn(path),
+      number: parseSequenceNumber(path),
       parent,
       children: undefined,
       count: 0,
@@ -104,21 +104,21 @@ export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): 
     return node
   }
 
-  const exists = ({ known, parent }: Node): boolean | undefined =>
+  const exists = ({ known, parent }: SearchTreeNode): boolean | undefined =>
     known.exists ?? (!isFlat && parent?.known.isListed ? false : undefined)
 
-  function hashOf(known: Known): number {
+  function hashOf(known: KnownNodeState): number {
     let hash = 0
     for (const field in known) {
-      const value = known[field as keyof Known]
+      const value = known[field as keyof KnownNodeState]
       const isPlain = typeof value === "number" || typeof value === "boolean" || value === undefined
       if (!isPlain && !codes.has(value)) codes.set(value, codes.size)
-      hash = mixed(hash, Number((isPlain ? value : codes.get(value)) ?? -2) | 0)
+      hash = mix(hash, Number((isPlain ? value : codes.get(value)) ?? -2) | 0)
     }
     return hash
   }
 
-  function put(node: Node, known: Known): void {
+  function put(node: SearchTreeNode, known: KnownNodeState): void {
     let more = 0
     if (known.exists === true) more += 1
     if (node.known.exists === true) more -= 1
@@ -129,9 +129,9 @@ export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): 
     if (node.hash !== 0) trail.toggle(node.id, node.hash)
   }
 
-  function learn(node: Node, known: Known): void {
+  function learn(node: SearchTreeNode, known: KnownNodeState): void {
     put(node, known)
-    now.lessons += 1
+    now.learnedFacts += 1
     raise(Math.max(known.czxid ?? 0, known.mzxid ?? 0, known.pzxid ?? 0))
   }
 
@@ -139,25 +139,25 @@ export function newTree(trail: Trail, { nodes: first, isFlat = false }: Start): 
     if (zxid > now.zxid) trail.set(now, "zxid", zxid)
   }
 
-  function requires(node: Node, { facts, notVersion }: Omit<Need, "path">): boolean {
+  function requires(node: SearchTreeNode, { facts, notVersion }: Omit<NodePrecondition, "path">): boolean {
     const { known } = node
     const isThere = exists(node)
     if (isThere === !facts.exists || (notVersion !== undefined && known.version === notVersion)) return false
     if (isThere === false) return true
     let isNew = false
     for (const field in facts) {
-      const value = known[field as keyof Known]
+      const value = known[field as keyof KnownNodeState]
       if (value === undefined) isNew = true
-      else if (value !== facts[field as keyof Facts]) return false
+      else if (value !== facts[field as keyof NodeFacts]) return false
     }
     if (!isNew) return true
     const { pzxid = known.pzxidMin, numChildren = node.count } = facts
     if (pzxid < known.pzxidMin || (!isFlat && numChildren < node.count)) return false
-    learn(node, { ...known, ...(facts as Shown) })
+    learn(node, { ...known, ...(facts as ObservedNodeFields) })
     return true
   }
 
-  function requiresListing({ path, names }: Listing): boolean {
+  function requiresListing({ path, names }: ChildListing): boolean {
     const parent = nodeAt(path)
     const { isListed, numChildren = names.length } = parent.known
     if (numChildren !== names.length || (isListed && parent.count !== names.length)) return false

@@ -1,36 +1,41 @@
-import { type EventType, eventFor } from "../model/watches.ts"
-import type { Watch } from "../steps/step.ts"
-import type { Plan, Task } from "./plan.ts"
-import type { Trail } from "./trail.ts"
+import { eventFor, type WatchEventType } from "../model/watches.ts"
+import type { OrderingWatch } from "../steps/step.ts"
+import type { OrderingPlan, OrderingTask } from "./plan.ts"
+import type { UndoTrail } from "./trail.ts"
 import { fingerprintKeys } from "./trail.ts"
-import type { Node, Tree } from "./tree.ts"
-import type { Happening } from "./writing.ts"
+import type { SearchTree, SearchTreeNode } from "./tree.ts"
+import type { SearchNodeEvent } from "./writing.ts"
 
 /** The watches that are set at one place in the order. */
-export interface Watching {
+export interface ArmedWatches {
   /** Sets the watch of a read. */
-  set(task: Task): void
+  set(task: OrderingTask): void
   /** Fires the watches that a change concerns. Returns a step that contradicts this, if there is one. */
-  fire(happenings: readonly Happening[], zxid: number | undefined): Task | undefined
+  fire(nodeEvents: readonly SearchNodeEvent[], zxid: number | undefined): OrderingTask | undefined
 }
 
 interface Armed {
-  readonly watch: Watch
-  readonly task: Task
+  readonly watch: OrderingWatch
+  readonly task: OrderingTask
 }
 
 /** `finish` gives an event its place. */
-export function newWatching(trail: Trail, tree: Tree, plan: Plan, finish: (task: Task) => void): Watching {
-  const byNode = new Map<Node, { all: readonly Armed[] }>()
+export function newArmedWatches(
+  trail: UndoTrail,
+  tree: SearchTree,
+  plan: OrderingPlan,
+  finish: (task: OrderingTask) => void,
+): ArmedWatches {
+  const byNode = new Map<SearchTreeNode, { all: readonly Armed[] }>()
   const feature = fingerprintKeys.watch
 
   /** The watches that a change fires, each with the events that it can send. A multi can give it several. */
-  function triggered(happenings: readonly Happening[]): ReadonlyMap<Armed, readonly EventType[]> {
-    const found = new Map<Armed, readonly EventType[]>()
-    const add = (one: Armed, type: EventType | undefined) => {
+  function triggered(nodeEvents: readonly SearchNodeEvent[]): ReadonlyMap<Armed, readonly WatchEventType[]> {
+    const found = new Map<Armed, readonly WatchEventType[]>()
+    const add = (one: Armed, type: WatchEventType | undefined) => {
       if (type !== undefined) found.set(one, [...(found.get(one) ?? []), type])
     }
-    for (const { node, event } of happenings) {
+    for (const { node, event } of nodeEvents) {
       for (const one of byNode.get(node)?.all ?? []) add(one, eventFor(one.watch, event))
       if (event === "NodeDataChanged" || node.parent === undefined) continue
       for (const one of byNode.get(node.parent)?.all ?? [])
@@ -50,7 +55,7 @@ export function newWatching(trail: Trail, tree: Tree, plan: Plan, finish: (task:
     trail.toggle(feature, one.task.id)
   }
 
-  function fireOne(one: Armed, types: readonly EventType[], zxid: number | undefined): Task | undefined {
+  function fireOne(one: Armed, types: readonly WatchEventType[], zxid: number | undefined): OrderingTask | undefined {
     const { until, event } = one.watch
     const next = plan.clients.get(one.task.step.client)?.next?.item
     if (next !== undefined && next.step.line < until) return next
@@ -76,9 +81,9 @@ export function newWatching(trail: Trail, tree: Tree, plan: Plan, finish: (task:
         trail.toggle(feature, task.id)
       }
     },
-    fire(happenings, zxid) {
+    fire(nodeEvents, zxid) {
       if (byNode.size === 0) return undefined
-      for (const [one, types] of triggered(happenings)) {
+      for (const [one, types] of triggered(nodeEvents)) {
         const against = fireOne(one, types, zxid)
         if (against !== undefined) return against
       }

@@ -1,45 +1,52 @@
 import { parentOf } from "../../../../model/zookeeper/data/tree.ts"
-import type { Write } from "../model/operations.ts"
-import type { EventType } from "../model/watches.ts"
-import { needOf } from "../steps/needs.ts"
-import type { Part, Step } from "../steps/step.ts"
-import { absent, type Node, type Tree, unknown } from "./tree.ts"
+import type { VisibleTreeWrite } from "../model/operations.ts"
+import type { WatchEventType } from "../model/watches.ts"
+import { writePrecondition } from "../steps/needs.ts"
+import type { OrderingStep, OrderingWrite } from "../steps/step.ts"
+import { absent, type SearchTree, type SearchTreeNode, unknown } from "./tree.ts"
 
 /** Something that a change did to a node. */
-export interface Happening {
-  readonly node: Node
-  readonly event: EventType
+export interface SearchNodeEvent {
+  readonly node: SearchTreeNode
+  readonly event: WatchEventType
 }
 
 /** One change of the tree while it is made. */
-export interface Writing {
-  readonly tree: Tree
-  readonly step: Step
+export interface TreeWriteContext {
+  readonly tree: SearchTree
+  readonly step: OrderingStep
   readonly zxid: number | undefined
-  readonly happenings: Happening[]
+  readonly nodeEvents: SearchNodeEvent[]
   /** Chooses the name of a sequential node that nobody was told, for a write of it. */
-  nameFor(write: Write): string
+  nameFor(write: VisibleTreeWrite): string
 }
 
 /** Does one write as ZooKeeper does. Returns whether it succeeds, and leaves its node as the response shows it. */
-export function writes(writing: Writing, part: Part): boolean {
-  const { tree } = writing
+export function tryWrite(context: TreeWriteContext, part: OrderingWrite): boolean {
+  const { tree } = context
   const { write, shown } = part
-  const node = tree.nodeAt(part.path ?? writing.nameFor(write))
-  const need = needOf(part, node.path)
-  if (!tree.requires(node, need)) return false
+  const node = tree.nodeAt(part.path ?? context.nameFor(write))
+  const precondition = writePrecondition(part, node.path)
+  if (!tree.requires(node, precondition)) return false
   if (write.f === "check") return true
-  if (write.f === "delete") return deletes(writing, node)
+  if (write.f === "delete") return tryDelete(context, node)
   const number = part.path === undefined ? node.number : part.number
   const isDone =
-    write.f === "set" ? sets(writing, node, write, need.facts.version) : creates(writing, node, write, number)
+    write.f === "set"
+      ? trySet(context, node, write, precondition.facts.version)
+      : tryCreate(context, node, write, number)
   return isDone && (shown === undefined || tree.requires(node, { facts: { exists: true, ...shown } }))
 }
 
 const holdsChildren = { facts: { exists: true, ephemeral: false } }
 
-function creates(writing: Writing, node: Node, write: Write & { f: "create" }, number: number | undefined): boolean {
-  const { tree, step, zxid } = writing
+function tryCreate(
+  context: TreeWriteContext,
+  node: SearchTreeNode,
+  write: VisibleTreeWrite & { f: "create" },
+  number: number | undefined,
+): boolean {
+  const { tree, step, zxid } = context
   const { value, ephemeral = false, sequential = false } = write
   const parent = tree.nodeAt(parentOf(node.path))
   if (!tree.isFlat && !tree.requires(parent, holdsChildren)) return false
@@ -65,11 +72,16 @@ function creates(writing: Writing, node: Node, write: Write & { f: "create" }, n
     isNumbered: sequential,
     pzxidMin: zxid === undefined ? tree.now.zxid : 0,
   })
-  turns(writing, node, "NodeCreated")
+  recordChildChange(context, node, "NodeCreated")
   return true
 }
 
-function sets({ tree, zxid, happenings }: Writing, node: Node, write: Write & { f: "set" }, before = -1): boolean {
+function trySet(
+  { tree, zxid, nodeEvents }: TreeWriteContext,
+  node: SearchTreeNode,
+  write: VisibleTreeWrite & { f: "set" },
+  before = -1,
+): boolean {
   const { version } = node.known
   if ((write.version ?? -1) !== -1 && write.version !== before) return false
   tree.put(node, {
@@ -78,23 +90,27 @@ function sets({ tree, zxid, happenings }: Writing, node: Node, write: Write & { 
     version: version === undefined ? version : version + 1,
     mzxid: zxid,
   })
-  happenings.push({ node, event: "NodeDataChanged" })
+  nodeEvents.push({ node, event: "NodeDataChanged" })
   return true
 }
 
-export function deletes(writing: Writing, node: Node): boolean {
-  const { tree } = writing
+export function tryDelete(context: TreeWriteContext, node: SearchTreeNode): boolean {
+  const { tree } = context
   if (node.parent === undefined || (!tree.isFlat && hasChildren(node))) return false
   tree.put(node, { ...absent, isListed: true })
-  turns(writing, node, "NodeDeleted")
+  recordChildChange(context, node, "NodeDeleted")
   return true
 }
 
-export const hasChildren = ({ count, known }: Node): boolean => count > 0 || (known.numChildren ?? 0) > 0
+export const hasChildren = ({ count, known }: SearchTreeNode): boolean => count > 0 || (known.numChildren ?? 0) > 0
 
 /** A node comes or goes, and its parent counts that. */
-function turns({ tree, zxid, happenings }: Writing, node: Node, event: EventType): void {
-  happenings.push({ node, event })
+function recordChildChange(
+  { tree, zxid, nodeEvents }: TreeWriteContext,
+  node: SearchTreeNode,
+  event: WatchEventType,
+): void {
+  nodeEvents.push({ node, event })
   if (tree.isFlat || node.parent === undefined) return
   const { known } = node.parent
   const { cversion, numChildren } = known

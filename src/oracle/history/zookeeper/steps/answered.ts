@@ -1,41 +1,50 @@
-import type { Facts } from "../model/facts.ts"
-import { numberIn } from "../model/numbered-names.ts"
+import type { NodeFacts } from "../model/facts.ts"
+import { parseSequenceNumber } from "../model/numbered-names.ts"
 import {
-  type Answer,
   isMissing,
   isRead,
-  type Operation,
-  type Read,
   resultsOf,
-  type Write,
+  type VisibleTreeOperation,
+  type VisibleTreeRead,
+  type VisibleTreeResponse,
+  type VisibleTreeWrite,
 } from "../model/operations.ts"
-import { type Part, partOf, type Step } from "./step.ts"
+import { type OrderingStep, type OrderingWrite, partOf } from "./step.ts"
 
 /** What a response makes of a step. Undefined if it says nothing about the tree. */
-export function answered(operation: Operation, { parts }: Step, answer: Answer): Partial<Step> | undefined {
-  const { error } = answer
+export function interpretResponse(
+  operation: VisibleTreeOperation,
+  { parts }: OrderingStep,
+  response: VisibleTreeResponse,
+): Partial<OrderingStep> | undefined {
+  const { error } = response
   if (error === "other") return undefined
-  if (isRead(operation) && (error === undefined || error === "NoNode")) return shownBy(operation, answer)
+  if (isRead(operation) && (error === undefined || error === "NoNode")) return interpretRead(operation, response)
   if (error !== undefined) return { error }
   if (operation.f === "close") return { kind: "change", isWrite: true, ends: true }
   if (parts.length === 0) return {}
-  const results = resultsOf(operation, answer)
+  const results = resultsOf(operation, response)
   // Without the header of the response, a node that was written tells the zxid.
-  const zxid = answer.zxid ?? results.find(({ node }, index) => isWritten(parts[index]) && node?.mzxid)?.node?.mzxid
+  const zxid = response.zxid ?? results.find(({ node }, index) => isWritten(parts[index]) && node?.mzxid)?.node?.mzxid
   return { kind: "change", zxid, parts: parts.map(({ write }, index) => partWith(write, results[index])) }
 }
 
-const isWritten = (part: Part | undefined): boolean => part?.write.f === "create" || part?.write.f === "set"
+const isWritten = (part: OrderingWrite | undefined): boolean => part?.write.f === "create" || part?.write.f === "set"
 
-function shownBy({ f, path }: Read, answer: Answer): Partial<Step> {
-  const facts: Facts = isMissing(answer) ? { exists: false } : { exists: true, ...answer.node }
-  const names = f === "children" ? answer.children : undefined
-  return { needs: [{ path, facts }], listing: names && { path, names: names.toSorted() } }
+function interpretRead({ f, path }: VisibleTreeRead, response: VisibleTreeResponse): Partial<OrderingStep> {
+  const facts: NodeFacts = isMissing(response) ? { exists: false } : { exists: true, ...response.node }
+  const names = f === "children" ? response.children : undefined
+  return { preconditions: [{ path, facts }], listing: names && { path, names: names.toSorted() } }
 }
 
-function partWith(write: Write, { path: name, node: shown }: Answer = {}): Part {
+function partWith(write: VisibleTreeWrite, { path: name, node: shown }: VisibleTreeResponse = {}): OrderingWrite {
   const { path } = partOf(write)
   if (path !== undefined || name === undefined) return { write, path, shown }
   // No parent gives the number -1, so a name that does not fit its request is impossible.
-  return { write, path: name, shown, number: name.slice(0, -10) === write.path ? (numberIn(name) ?? -1) : -1 }
+  return {
+    write,
+    path: name,
+    shown,
+    number: name.slice(0, -10) === write.path ? (parseSequenceNumber(name) ?? -1) : -1,
+  }
 }

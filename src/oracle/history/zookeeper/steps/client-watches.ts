@@ -1,31 +1,31 @@
-import { isUsedUp, type Notice } from "../model/notices.ts"
-import type { Read } from "../model/operations.ts"
+import { isUsedUp, type RecordedNotification } from "../model/notices.ts"
+import type { VisibleTreeRead } from "../model/operations.ts"
 import { kindOf } from "../model/watches.ts"
-import { never, type Watch } from "./step.ts"
+import { never, type OrderingWatch } from "./step.ts"
 
 /** The watches that one client has. Its lines alone tell when each is set and used up. */
 export interface ClientWatches {
   /** The watch that an answered read sets, unless the client has it already. */
-  set(read: Read, exists: boolean, line: number, isLoose: boolean): Watch | undefined
+  set(read: VisibleTreeRead, exists: boolean, line: number, isLoose: boolean): OrderingWatch | undefined
   /** A read without a response may have set a watch. */
-  maySet(read: Read): void
+  maySet(read: VisibleTreeRead): void
   /** The watches that an event uses up. Undefined if it may belong to a watch that nobody is sure of. */
-  fire(notice: Notice, line: number): readonly Watch[] | undefined
+  fire(notice: RecordedNotification, line: number): readonly OrderingWatch[] | undefined
   /** The client has changed its server. */
   loosen(line: number): void
   /** The session is over. */
   clear(line: number): void
 }
 
-interface Held extends Pick<Watch, "kind" | "path"> {
+interface Held extends Pick<OrderingWatch, "kind" | "path"> {
   /** Absent if the watch may not have been set. */
-  readonly watch?: Watch
+  readonly watch?: OrderingWatch
   isLoose: boolean
 }
 
 export function newClientWatches(): ClientWatches {
   const held = new Map<string, Held>()
-  const keyOf = (kind: Watch["kind"], path: string): string => `${kind} ${path}`
+  const keyOf = (kind: OrderingWatch["kind"], path: string): string => `${kind} ${path}`
 
   function release({ watch }: Held, line: number): void {
     if (watch !== undefined) watch.until = Math.min(watch.until, line)

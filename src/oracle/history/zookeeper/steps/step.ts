@@ -1,22 +1,22 @@
-import type { Operation } from "../../read/line.ts"
+import type { HistoryOperation } from "../../read/line.ts"
 import type { ZooKeeperEvent } from "../events.ts"
-import type { Need } from "../model/facts.ts"
+import type { NodePrecondition } from "../model/facts.ts"
 import { firstNotBelow } from "../model/nodes.ts"
-import type { Notice } from "../model/notices.ts"
-import type { SessionName, Shown, TreeError, Write } from "../model/operations.ts"
+import type { RecordedNotification } from "../model/notices.ts"
+import type { ObservedNodeFields, SessionName, TreeError, VisibleTreeWrite } from "../model/operations.ts"
 
 /**
  * An operation or an event, as it has to be placed in the one order of a correct store. A history is allowed if all steps
  * that have a line fit into such an order. Times are numbers of lines.
  */
-export interface Step {
+export interface OrderingStep {
   /** A `look` changes nothing: it is a read, a sync or a refused write. An `event` belongs to a watch. */
   readonly kind: "look" | "change" | "event"
   /** Absent for a step that only stands for something that may have happened. */
-  readonly source: Operation<ZooKeeperEvent> | undefined
+  readonly source: HistoryOperation<ZooKeeperEvent> | undefined
   /** The steps of a client keep their order. */
   readonly client: string
-  readonly session: Session
+  readonly session: OrderingSession
   readonly sent: number
   /** When it was answered. `never` for a hidden step: a change that may have happened, or not. */
   readonly line: number
@@ -26,40 +26,40 @@ export interface Step {
   readonly isWrite: boolean
   readonly zxid: number | undefined
   /** What a read shows. */
-  readonly needs: readonly Need[]
-  readonly listing: Listing | undefined
+  readonly preconditions: readonly NodePrecondition[]
+  readonly listing: ChildListing | undefined
   /** What a write asks for. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly OrderingWrite[]
   readonly error: TreeError | undefined
   /** Whether its session ends with it. */
   readonly ends: boolean
   /** The watch that a read sets, or those that an event uses up. */
-  readonly watches: readonly Watch[]
+  readonly watches: readonly OrderingWatch[]
   /** The lines of the events whose changes it has seen. */
   readonly awaits: readonly number[]
 }
 
-export interface Session {
+export interface OrderingSession {
   readonly name?: SessionName
 }
 
-export interface Listing {
+export interface ChildListing {
   readonly path: string
   /** Sorted. */
   readonly names: readonly string[]
 }
 
 /** A write, and what its response says about it. */
-export interface Part {
-  readonly write: Write
+export interface OrderingWrite {
+  readonly write: VisibleTreeWrite
   /** The path of its node. Absent for a sequential node whose name nobody was told. */
   readonly path: string | undefined
   /** The number that the parent gave to a sequential node. */
   readonly number?: number | undefined
-  readonly shown?: Shown | undefined
+  readonly shown?: ObservedNodeFields | undefined
 }
 
-export interface Watch {
+export interface OrderingWatch {
   readonly kind: "data" | "child"
   readonly path: string
   /** Whether the node existed when the watch was set. */
@@ -67,7 +67,7 @@ export interface Watch {
   /** No answer to its client before this line shows a change that fires the watch. */
   until: number
   /** A loose watch may have been set at another server again. Then its event need not be that of the first change. */
-  event?: Notice & { readonly line: number; readonly isLoose: boolean }
+  event?: RecordedNotification & { readonly line: number; readonly isLoose: boolean }
 }
 
 export const never = Number.POSITIVE_INFINITY
@@ -75,7 +75,7 @@ export const never = Number.POSITIVE_INFINITY
 export const none: readonly never[] = []
 
 /** A step that asks for nothing. All steps are made from it, so that they have the same shape. */
-export const blankStep: Step = {
+export const blankStep: OrderingStep = {
   kind: "look",
   source: undefined,
   client: "",
@@ -85,7 +85,7 @@ export const blankStep: Step = {
   after: 0,
   isWrite: false,
   zxid: undefined,
-  needs: none,
+  preconditions: none,
   listing: undefined,
   parts: none,
   error: undefined,
@@ -94,16 +94,19 @@ export const blankStep: Step = {
   awaits: none,
 }
 
-export const isHidden = ({ line }: Step): boolean => line === never
+export const isHidden = ({ line }: OrderingStep): boolean => line === never
 
 /** The part of a write before its response. */
-export const partOf = (write: Write): Part => ({
+export const partOf = (write: VisibleTreeWrite): OrderingWrite => ({
   write,
   path: write.f === "create" && write.sequential ? undefined : write.path,
 })
 
 /** A step as it would be without its response: a hidden change, or nothing. */
-export function withoutAnswer({ source, client, session, sent, parts }: Step, keepsNames: boolean): readonly Step[] {
+export function withoutResponse(
+  { source, client, session, sent, parts }: OrderingStep,
+  keepsNames: boolean,
+): readonly OrderingStep[] {
   if (parts.length === 0) return none
   const asked = parts.map((part) => (keepsNames ? { ...part, shown: undefined } : partOf(part.write)))
   return [{ ...blankStep, kind: "change", source, client, session, sent, after: sent, isWrite: true, parts: asked }]
@@ -113,17 +116,17 @@ export function withoutAnswer({ source, client, session, sent, parts }: Step, ke
  * The end of an ephemeral node whose creation is not among the steps. It follows the steps of its session. It is no write,
  * because all nodes of a session go with one zxid.
  */
-export const vanishing = ({ write, path }: Part, session: Session = {}): Step => ({
+export const newEphemeralRemoval = ({ write, path }: OrderingWrite, session: OrderingSession = {}): OrderingStep => ({
   ...blankStep,
   kind: "change",
   session,
   parts: [{ write: { f: "delete", path: path ?? write.path }, path }],
 })
 
-export const isVanishing = (step: Step): boolean => isHidden(step) && !step.isWrite
+export const isEphemeralRemoval = (step: OrderingStep): boolean => isHidden(step) && !step.isWrite
 
 /** Whether a listing has the child of this name. */
-export const lists = ({ names }: Listing, name: string): boolean => names[firstNotBelow(names, name)] === name
+export const lists = ({ names }: ChildListing, name: string): boolean => names[firstNotBelow(names, name)] === name
 
 export const childPath = (parent: string, name: string): string => (parent === "/" ? `/${name}` : `${parent}/${name}`)
 

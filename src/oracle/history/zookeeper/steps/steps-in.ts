@@ -1,20 +1,35 @@
-import type { Line } from "../../read/line.ts"
-import { answerOf, noticeOf } from "../answers.ts"
+import type { HistoryLine } from "../../read/line.ts"
+import { readNotification, readResponse } from "../answers.ts"
 import type { ZooKeeperEvent } from "../events.ts"
-import type { Ids } from "../ids.ts"
-import { type Answer, isMissing, isRead, isSameSession, type Operation, writesOf } from "../model/operations.ts"
-import type { Rules } from "../model/state.ts"
+import type { ZooKeeperIdReader } from "../ids.ts"
+import {
+  isMissing,
+  isRead,
+  isSameSession,
+  type VisibleTreeOperation,
+  type VisibleTreeResponse,
+  writesOf,
+} from "../model/operations.ts"
+import type { VisibleZooKeeperRules } from "../model/state.ts"
 import { isFreshSync } from "../model/sync.ts"
-import { operationOf } from "../requests.ts"
-import { answered } from "./answered.ts"
+import { toOperation } from "../requests.ts"
+import { interpretResponse } from "./answered.ts"
 import { type ClientWatches, newClientWatches } from "./client-watches.ts"
-import { blankStep, none, partOf, type Session, type Step, vanishing, withoutAnswer } from "./step.ts"
+import {
+  blankStep,
+  newEphemeralRemoval,
+  none,
+  type OrderingSession,
+  type OrderingStep,
+  partOf,
+  withoutResponse,
+} from "./step.ts"
 
 /** What the lines so far say about a client. */
 interface Client {
   readonly name: string
   readonly watches: ClientWatches
-  session: Session
+  session: OrderingSession
   /** When its session began. A new session knows all that had happened. */
   since: number
   tellsConnections: boolean
@@ -23,15 +38,19 @@ interface Client {
 }
 
 interface Open {
-  readonly step: Step
-  readonly operation: Operation
+  readonly step: OrderingStep
+  readonly operation: VisibleTreeOperation
   /** The newest zxid in any response when it was sent. */
   readonly known: number
 }
 
 /** The steps of a history, in the order in which they were sent. */
-export function stepsIn(lines: Iterable<Line<ZooKeeperEvent>>, rules: Rules, ids: Ids): readonly Step[] {
-  const steps: Step[] = []
+export function buildSteps(
+  lines: Iterable<HistoryLine<ZooKeeperEvent>>,
+  rules: VisibleZooKeeperRules,
+  ids: ZooKeeperIdReader,
+): readonly OrderingStep[] {
+  const steps: OrderingStep[] = []
   const clients = new Map<string, Client>()
   const open = new Map<number, Open>()
   let known = 0
@@ -50,38 +69,44 @@ export function stepsIn(lines: Iterable<Line<ZooKeeperEvent>>, rules: Rules, ids
     return client
   }
 
-  function sends(client: Client, request: Line<ZooKeeperEvent>): void {
-    const operation = operationOf(request.event)
+  function onRequest(client: Client, request: HistoryLine<ZooKeeperEvent>): void {
+    const operation = toOperation(request.event)
     const parts = writesOf(operation).map(partOf)
-    const step = { ...stepOf(client, request), parts, isWrite: parts.length > 0 }
+    const step = { ...createStep(client, request), parts, isWrite: parts.length > 0 }
     open.set(request.number, { step, operation, known })
   }
 
-  function hasNoAnswer(client: Client, { step, operation }: Open): void {
-    steps.push(...withoutAnswer(step, false))
+  function onNoResponse(client: Client, { step, operation }: Open): void {
+    steps.push(...withoutResponse(step, false))
     if (!isRead(operation) || operation.watch !== true) return
     tellsWatches = true
     client.watches.maySet(operation)
   }
 
-  function receives(client: Client, request: Open, line: Line<ZooKeeperEvent>, answer: Answer): void {
+  function onResponse(
+    client: Client,
+    request: Open,
+    line: HistoryLine<ZooKeeperEvent>,
+    response: VisibleTreeResponse,
+  ): void {
     const { step, operation } = request
-    const shown = answered(operation, step, answer)
-    known = Math.max(known, answer.zxid ?? 0)
+    const shown = interpretResponse(operation, step, response)
+    known = Math.max(known, response.zxid ?? 0)
     if (shown === undefined) {
-      if (isRead(operation)) hasNoAnswer(client, request)
+      if (isRead(operation)) onNoResponse(client, request)
       return
     }
     const isWatching = isRead(operation) && operation.watch === true
-    const watch = isWatching && client.watches.set(operation, !isMissing(answer), line.number, !client.tellsConnections)
+    const watch =
+      isWatching && client.watches.set(operation, !isMissing(response), line.number, !client.tellsConnections)
     tellsWatches ||= isRead(operation) && operation.watch !== undefined
     steps.push({
       ...step,
-      zxid: answer.zxid,
+      zxid: response.zxid,
       ...shown,
       source: line.request && { request: line.request, answer: line },
       line: line.number,
-      after: isFresh(request, answer, rules) ? step.sent : step.after,
+      after: isFresh(request, response, rules) ? step.sent : step.after,
       watches: watch ? [watch] : none,
       awaits: client.events,
     })
@@ -89,10 +114,10 @@ export function stepsIn(lines: Iterable<Line<ZooKeeperEvent>>, rules: Rules, ids
     if (operation.f === "close") renew(client, line.number + 1, line.number + 1)
   }
 
-  function isTold(client: Client, line: Line<ZooKeeperEvent>): void {
+  function onEvent(client: Client, line: HistoryLine<ZooKeeperEvent>): void {
     const { number, event } = line
-    const step = { ...stepOf(client, line), line: number }
-    const notice = noticeOf(event, ids)
+    const step = { ...createStep(client, line), line: number }
+    const notice = readNotification(event, ids)
     if (event.f === "expired") {
       if (rules.expiry !== "announced") steps.push({ ...step, kind: "change", ends: true, awaits: client.events })
       renew(client, number + 1, number)
@@ -109,22 +134,22 @@ export function stepsIn(lines: Iterable<Line<ZooKeeperEvent>>, rules: Rules, ids
     const client = clientOf(line.event.process)
     const request = line.request && open.get(line.request.number)
     if (request === undefined) {
-      if (line.event.type === "event") isTold(client, line)
-      else sends(client, line)
+      if (line.event.type === "event") onEvent(client, line)
+      else onRequest(client, line)
       continue
     }
     open.delete(request.step.sent)
-    const answer = answerOf(line.event, ids)
-    if (answer === undefined) hasNoAnswer(client, request)
-    else if (request.operation.f !== "connect") receives(client, request, line, answer)
-    else if (answer.error === undefined) connect(client, request.step.sent, line.number, answer)
+    const response = readResponse(line.event, ids)
+    if (response === undefined) onNoResponse(client, request)
+    else if (request.operation.f !== "connect") onResponse(client, request, line, response)
+    else if (response.error === undefined) connect(client, request.step.sent, line.number, response)
   }
-  for (const { step } of open.values()) steps.push(...withoutAnswer(step, false))
+  for (const { step } of open.values()) steps.push(...withoutResponse(step, false))
   steps.sort((a, b) => a.sent - b.sent)
   return [...endsOfOldNodes(steps), ...steps]
 }
 
-const stepOf = ({ name, session, since }: Client, request: Line<ZooKeeperEvent>): Step => ({
+const createStep = ({ name, session, since }: Client, request: HistoryLine<ZooKeeperEvent>): OrderingStep => ({
   ...blankStep,
   source: { request, answer: undefined },
   client: name,
@@ -134,12 +159,12 @@ const stepOf = ({ name, session, since }: Client, request: Line<ZooKeeperEvent>)
 })
 
 /** Whether a response shows everything that had happened when its request was sent. */
-function isFresh({ operation, known }: Open, { zxid }: Answer, rules: Rules): boolean {
+function isFresh({ operation, known }: Open, { zxid }: VisibleTreeResponse, rules: VisibleZooKeeperRules): boolean {
   if (isRead(operation)) return operation.final === true
   return operation.f !== "sync" || isFreshSync(rules, known, zxid)
 }
 
-function connect(client: Client, sent: number, line: number, { session: name }: Answer): void {
+function connect(client: Client, sent: number, line: number, { session: name }: VisibleTreeResponse): void {
   if (isSameSession(name, client.session.name)) move(client, line)
   else {
     renew(client, sent, line)
@@ -162,13 +187,13 @@ function renew(client: Client, since: number, line: number): void {
 }
 
 /** An ephemeral node that is older than the history can go at any time. */
-function endsOfOldNodes(steps: readonly Step[]): readonly Step[] {
+function endsOfOldNodes(steps: readonly OrderingStep[]): readonly OrderingStep[] {
   const created = new Set<string>()
   const old = new Set<string>()
-  for (const { parts, needs } of steps) {
+  for (const { parts, preconditions } of steps) {
     for (const { write } of parts) if (write.f === "create" && write.ephemeral) created.add(write.path)
-    for (const { path, facts } of needs)
+    for (const { path, facts } of preconditions)
       if (facts.ephemeral && !created.has(path) && !created.has(path.slice(0, -10))) old.add(path)
   }
-  return [...old].map((path) => vanishing(partOf({ f: "delete", path })))
+  return [...old].map((path) => newEphemeralRemoval(partOf({ f: "delete", path })))
 }

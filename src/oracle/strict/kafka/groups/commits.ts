@@ -1,8 +1,8 @@
-import type { Expectation, Steps } from "../../core/exchange.ts"
-import type { Rule } from "../../core/rule.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
+import type { StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Committed, OffsetOperations, Sender } from "../operations/offsets.ts"
-import type { State } from "../state.ts"
+import type { OffsetOperations, RequestingMember, StrictCommittedOffset } from "../operations/offsets.ts"
+import type { StrictKafkaState } from "../state.ts"
 import { offsetRules as rules } from "./offset-rules.ts"
 
 type Commit = OffsetOperations["commitOffsets"]["request"]
@@ -10,35 +10,39 @@ type Fetch = OffsetOperations["fetchOffsets"]
 
 const none = { offset: -1, metadata: "", leaderEpoch: -1 }
 
-export const partitionNumbers = ({ partitions = [] }: State): readonly number[] => [...partitions.keys()]
+export const partitionNumbers = ({ partitions = [] }: StrictKafkaState): readonly number[] => [...partitions.keys()]
 
-export const plainOffset = (partition: number, offset: number): Committed => ({ ...none, partition, offset })
+export const plainOffset = (partition: number, offset: number): StrictCommittedOffset => ({
+  ...none,
+  partition,
+  offset,
+})
 
 /** An offset that differs from the one that the group has, so that a read shows whether the commit took effect. */
-export function nextOffset(state: State, group: string, partition: number): Committed {
+export function nextOffset(state: StrictKafkaState, group: string, partition: number): StrictCommittedOffset {
   return plainOffset(partition, (state.groups.offsets.get(group)?.get(partition)?.offset ?? 0) + 1)
 }
 
-function offsetText({ partition, offset, metadata, leaderEpoch }: Committed): string {
+function describeOffset({ partition, offset, metadata, leaderEpoch }: StrictCommittedOffset): string {
   const note = metadata.length > 20 ? `${metadata.length} bytes of metadata` : metadata && `metadata "${metadata}"`
   const extras = [note, leaderEpoch >= 0 && `leader epoch ${leaderEpoch}`].filter(Boolean).join(", ")
   return `offset ${offset}${extras && ` (${extras})`} for partition ${partition}`
 }
 
 /** "m2 (instance i2)" */
-export const memberText = ({ name, instance }: Pick<Sender, "name" | "instance">): string =>
+export const describeMember = ({ name, instance }: Pick<RequestingMember, "name" | "instance">): string =>
   instance === undefined ? name : `${name} (instance ${instance})`
 
 /** Commits offsets, and remembers them if the server accepts. `how` ends the sentence about the request. */
 export function* commit(
-  state: State,
+  state: StrictKafkaState,
   request: Commit,
-  expect: readonly Expectation<object>[],
+  expect: readonly RuleExpectation<object>[],
   how = "",
-): Steps<boolean> {
+): ExchangeSteps<boolean> {
   const { group, offsets, member } = request
-  const verb = member === undefined ? "commit" : `${memberText(member)} commits`
-  const says = `${verb} ${offsets.map(offsetText).join(" and ")} in group ${group}${how}`
+  const verb = member === undefined ? "commit" : `${describeMember(member)} commits`
+  const says = `${verb} ${offsets.map(describeOffset).join(" and ")} in group ${group}${how}`
   const { error } = yield* ask("commitOffsets", request, { says, expect, writes: true })
   if (error !== undefined) return false
   const stored = state.groups.offsets.get(group) ?? new Map()
@@ -48,15 +52,19 @@ export function* commit(
 }
 
 /** What the group has for a partition of the current topic. */
-function committedIn(state: State, group: string, partition: number): Omit<Committed, "partition"> {
+function committedIn(
+  state: StrictKafkaState,
+  group: string,
+  partition: number,
+): Omit<StrictCommittedOffset, "partition"> {
   const stored = state.groups.offsets.get(group)?.get(partition)
   return stored !== undefined && stored.of === state.partitions?.[partition] ? stored : none
 }
 
-export const hasOffsets = (state: State, group: string): boolean =>
+export const hasOffsets = (state: StrictKafkaState, group: string): boolean =>
   partitionNumbers(state).some((partition) => committedIn(state, group, partition) !== none)
 
-function fetchText({ group, asksForAll, after }: Omit<Fetch["request"], "partitions">): string {
+function describeFetch({ group, asksForAll, after }: Omit<Fetch["request"], "partitions">): string {
   if (asksForAll === true) return `fetch the offsets of group ${group}, without naming a topic`
   return `fetch the offsets of group ${group}${after === undefined ? "" : `, in one request with ${after}`}`
 }
@@ -65,7 +73,11 @@ function fetchText({ group, asksForAll, after }: Omit<Fetch["request"], "partiti
  * Reads the offsets of all partitions. A caller with a `rule` of its own reads in the plain way first. A wrong offset ends the run,
  * so a server that loses commits violates only the plain rule.
  */
-export function* readOffsets(state: State, request: Omit<Fetch["request"], "partitions">, rule?: Rule): Steps {
+export function* readOffsets(
+  state: StrictKafkaState,
+  request: Omit<Fetch["request"], "partitions">,
+  rule?: StrictRule,
+): ExchangeSteps {
   const { group } = request
   const partitions = partitionNumbers(state)
   if (partitions.length === 0) return
@@ -74,7 +86,7 @@ export function* readOffsets(state: State, request: Omit<Fetch["request"], "part
   const right = partitions.map((partition) => committedIn(state, group, partition))
   const offsets = right.map(({ offset }) => offset)
   const plain = rules[outlived.length > 0 ? "deleted-topics-lose-their-offsets" : "committed-offsets-are-kept"]
-  const expect: Expectation<Fetch["answer"]>[] = hasOffsets(state, group)
+  const expect: RuleExpectation<Fetch["answer"]>[] = hasOffsets(state, group)
     ? [[rule ?? plain, { offsets }]]
     : [
         [rule ?? plain, { offsets }, { error: "GROUP_ID_NOT_FOUND" }],
@@ -83,12 +95,17 @@ export function* readOffsets(state: State, request: Omit<Fetch["request"], "part
   if (right.some(({ metadata }) => metadata !== ""))
     expect.push([rules["commit-metadata-is-kept"], { offsets, metadata: right.map(({ metadata }) => metadata) }])
   const mayLag = outlived.length > 0 && plain
-  yield* ask("fetchOffsets", { ...request, partitions }, { says: fetchText(request), expect, writes: true, mayLag })
+  yield* ask("fetchOffsets", { ...request, partitions }, { says: describeFetch(request), expect, writes: true, mayLag })
   for (const { partition } of outlived) stored.delete(partition)
 }
 
 /** Sends a commit that the server should refuse, between two reads. */
-export function* refusedCommit(state: State, request: Commit, expect: readonly Expectation<object>[], how = ""): Steps {
+export function* sendRejectedCommit(
+  state: StrictKafkaState,
+  request: Commit,
+  expect: readonly RuleExpectation<object>[],
+  how = "",
+): ExchangeSteps {
   const { group } = request
   yield* readOffsets(state, { group })
   const isAccepted = yield* commit(state, request, expect, how)

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { drawCalls } from "../../core/cases.ts"
-import type { Steps } from "../../core/exchange.ts"
-import { type Call, commandsOf } from "../../core/feature.ts"
-import { imagine } from "../../core/imagine.ts"
+import { generateCalls } from "../../core/cases.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { type CommandCall, collectCommands } from "../../core/feature.ts"
+import { simulate } from "../../core/imagine.ts"
 import { kafkaModel } from "../index.ts"
-import type { Offer } from "../state.ts"
+import type { KafkaCapabilities } from "../state.ts"
 import { classicGroups } from "./classic/index.ts"
 import { consumerGroups } from "./consumer/index.ts"
 import { committedOffsets } from "./offsets.ts"
@@ -17,9 +17,9 @@ const versions = {
   LeaveGroup: [0, 5],
 } as const
 
-const commands = commandsOf(kafkaModel.features)
+const commands = collectCommands(kafkaModel.features)
 
-function* run(calls: readonly Call[]): Steps {
+function* run(calls: readonly CommandCall[]): ExchangeSteps {
   const state = yield* kafkaModel.begin({ brokers: 3, versions, levels: {} })
   for (const call of calls) yield* commands.get(call.command)?.play(state, call) ?? []
 }
@@ -29,13 +29,16 @@ test.for([committedOffsets, classicGroups, consumerGroups])(
   (feature) => {
     const checked = new Set<string>()
     for (let seed = 0; seed < 25; seed++)
-      for (const { exchange } of imagine(run(drawCalls(commandsOf([feature]), seed)), (count) => seed % count))
+      for (const { exchange } of simulate(
+        run(generateCalls(collectCommands([feature]), seed)),
+        (count) => seed % count,
+      ))
         for (const [{ name }] of exchange.expect) checked.add(name)
     expect(Object.keys(feature.rules).filter((name) => !checked.has(name))).toEqual([])
   },
 )
 
-test.for<[string, number, Offer["levels"], string | undefined]>([
+test.for<[string, number, KafkaCapabilities["levels"], string | undefined]>([
   ["Kafka 3.9 with ZooKeeper", 0, {}, "group.version 1"],
   ["Kafka 4 with the feature off", 1, { "metadata.version": 25 }, "group.version 1"],
   ["Kafka 4", 1, { "metadata.version": 25, "group.version": 1 }, undefined],

@@ -1,6 +1,6 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 
-export const offsetRules = named({
+export const offsetRules = defineRules({
   "commits-are-accepted": guarantee(
     "A group without members accepts offsets for partitions that exist",
     "Kafka's GroupCoordinator.handleCommitOffsets; OffsetMetadataManager.validateOffsetCommit",

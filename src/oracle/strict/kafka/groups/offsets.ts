@@ -1,11 +1,19 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import { command, type Feature, oneOf } from "../../core/feature.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { command, oneOf, type StrictFeature } from "../../core/feature.ts"
 import { errors } from "../../core/pattern.ts"
 import { createTopic, deleteTopic } from "../logs/topic-life.ts"
 import { ask } from "../operations/index.ts"
-import { needs, type Offer, type State } from "../state.ts"
-import { commit, hasOffsets, nextOffset, partitionNumbers, plainOffset, readOffsets, refusedCommit } from "./commits.ts"
+import { type KafkaCapabilities, requireApis, type StrictKafkaState } from "../state.ts"
+import {
+  commit,
+  hasOffsets,
+  nextOffset,
+  partitionNumbers,
+  plainOffset,
+  readOffsets,
+  sendRejectedCommit,
+} from "./commits.ts"
 import { offsetRules as rules } from "./offset-rules.ts"
 import { newName, pick } from "./state.ts"
 
@@ -17,22 +25,22 @@ const accepted = [[rules["commits-are-accepted"], {}]] as const
 
 const metadata = oneOf("", "note", "größer")
 
-const commitOffset = command(6, { group, partition, offset, metadata }, function* (state: State, given) {
+const commitOffset = command(6, { group, partition, offset, metadata }, function* (state: StrictKafkaState, given) {
   const partition = pick(partitionNumbers(state), given.partition)
   if (partition === undefined) return
   const offsets = [{ ...plainOffset(partition, given.offset), metadata: given.metadata }]
   yield* commit(state, { group: given.group, offsets }, accepted)
 })
 
-const commitAllPartitions = command(2, { group, offset }, function* (state: State, { group, offset }) {
+const commitAllPartitions = command(2, { group, offset }, function* (state: StrictKafkaState, { group, offset }) {
   const offsets = partitionNumbers(state).map((partition) => plainOffset(partition, offset + partition))
   if (offsets.length > 0) yield* commit(state, { group, offsets }, accepted)
 })
 
-const fetchOffsets = command(4, { group }, (state: State, { group }) => readOffsets(state, { group }))
+const fetchOffsets = command(4, { group }, (state: StrictKafkaState, { group }) => readOffsets(state, { group }))
 
 /** The leader epoch is that of a new topic, because a server may refuse one that the partition never had. */
-const commitLeaderEpoch = command(2, { group }, function* (state: State, { group }) {
+const commitLeaderEpoch = command(2, { group }, function* (state: StrictKafkaState, { group }) {
   if (state.partitions === undefined) return
   const rule = rules["commit-leader-epochs-are-kept"]
   yield* commit(state, { group, offsets: [{ ...nextOffset(state, group, 0), leaderEpoch: 0 }] }, [[rule, {}]])
@@ -41,18 +49,18 @@ const commitLeaderEpoch = command(2, { group }, function* (state: State, { group
   yield* ask("fetchOffsets", { group, partitions: [0] }, { says, expect: [[rule, { leaderEpochs: [0] }]] })
 })
 
-const fetchAllOffsets = command(2, { group }, function* (state: State, { group }) {
+const fetchAllOffsets = command(2, { group }, function* (state: StrictKafkaState, { group }) {
   yield* readOffsets(state, { group })
   yield* readOffsets(state, { group, asksForAll: true }, rules["all-offsets-can-be-fetched"])
 })
 
-const fetchTwoGroups = command(2, { group }, function* (state: State, { group }) {
+const fetchTwoGroups = command(2, { group }, function* (state: StrictKafkaState, { group }) {
   yield* readOffsets(state, { group })
   yield* readOffsets(state, { group, after: group === "g1" ? "g2" : "g1" }, rules["groups-are-fetched-together"])
 })
 
 /** It uses a group of its own, because the model cannot tell what a server stores that accepts it. */
-function* commitMissing(state: State, partition: number, why: string): Steps {
+function* commitMissing(state: StrictKafkaState, partition: number, why: string): ExchangeSteps {
   const request = { group: newName(state.groups, "g"), offsets: [plainOffset(partition, 1)] }
   yield* ask("commitOffsets", request, {
     says: `commit offset 1 for partition ${partition}${why} in group ${request.group}`,
@@ -60,9 +68,11 @@ function* commitMissing(state: State, partition: number, why: string): Steps {
   })
 }
 
-const commitToMissingPartition = command(1, {}, (state: State) => commitMissing(state, 99, ", which does not exist,"))
+const commitToMissingPartition = command(1, {}, (state: StrictKafkaState) =>
+  commitMissing(state, 99, ", which does not exist,"),
+)
 
-const recreateCommittedTopic = command(1, { group }, function* (state: State, { group }) {
+const recreateCommittedTopic = command(1, { group }, function* (state: StrictKafkaState, { group }) {
   if (!hasOffsets(state, group) || !(yield* deleteTopic(state))) return
   yield* commitMissing(state, 0, " of the deleted topic")
   yield* createTopic(state, 2)
@@ -72,17 +82,17 @@ const recreateCommittedTopic = command(1, { group }, function* (state: State, { 
 /** In characters. Old versions can carry little more. */
 export const largeMetadata = 32_000
 
-const commitLargeMetadata = command(1, { group }, function* (state: State, { group }) {
+const commitLargeMetadata = command(1, { group }, function* (state: StrictKafkaState, { group }) {
   if (state.partitions === undefined) return
   const offsets = [{ ...nextOffset(state, group, 0), metadata: "x".repeat(largeMetadata) }]
-  yield* refusedCommit(state, { group, offsets }, [
+  yield* sendRejectedCommit(state, { group, offsets }, [
     [rules["commit-metadata-is-limited"], { error: "OFFSET_METADATA_TOO_LARGE" }],
   ])
 })
 
-const commitAtOtherBroker = command(1, { group }, function* (state: State, { group }) {
+const commitAtOtherBroker = command(1, { group }, function* (state: StrictKafkaState, { group }) {
   if (state.partitions === undefined || state.offer.brokers < 2) return
-  yield* refusedCommit(
+  yield* sendRejectedCommit(
     state,
     { group, offsets: [nextOffset(state, group, 0)], isAstray: true },
     [[rules["only-the-coordinator-takes-commits"], { error: "NOT_COORDINATOR" }]],
@@ -90,7 +100,7 @@ const commitAtOtherBroker = command(1, { group }, function* (state: State, { gro
   )
 })
 
-const deleteGroup = command(2, { group }, function* (state: State, { group }) {
+const deleteGroup = command(2, { group }, function* (state: StrictKafkaState, { group }) {
   if (!hasOffsets(state, group)) return
   yield* readOffsets(state, { group })
   const expect = [[rules["empty-groups-can-be-deleted"], {}]] as const
@@ -99,20 +109,20 @@ const deleteGroup = command(2, { group }, function* (state: State, { group }) {
   yield* readOffsets(state, { group }, rules["deleted-groups-lose-their-offsets"])
 })
 
-const deleteUnknownGroup = command(1, {}, function* (state: State) {
+const deleteUnknownGroup = command(1, {}, function* (state: StrictKafkaState) {
   const group = newName(state.groups, "g")
   const expect = [[rules["unknown-groups-cannot-be-deleted"], { error: "GROUP_ID_NOT_FOUND" }]] as const
   yield* ask("deleteGroup", { group }, { says: `delete group ${group}, which does not exist`, expect })
 })
 
-const findCoordinator = command(1, { group }, function* (_: State, { group }) {
+const findCoordinator = command(1, { group }, function* (_: StrictKafkaState, { group }) {
   const says = `ask every broker for the coordinator of group ${group}`
   const expect = [[rules["groups-have-one-coordinator"], { coordinators: 1 }]] as const
   yield* ask("findCoordinator", { group }, { says, expect, mayLag: true })
 })
 
 /** The offsets of groups without members, as a consumer commits them that chooses its own partitions. */
-export const committedOffsets: Feature<State, Offer> = {
+export const committedOffsets: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "committed-offsets",
   rules,
   commands: {
@@ -130,5 +140,5 @@ export const committedOffsets: Feature<State, Offer> = {
     "delete-unknown-group": deleteUnknownGroup,
     "find-group-coordinator": findCoordinator,
   },
-  lacks: needs("FindCoordinator", "OffsetCommit", "OffsetFetch"),
+  lacks: requireApis("FindCoordinator", "OffsetCommit", "OffsetFetch"),
 }

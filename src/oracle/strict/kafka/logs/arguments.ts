@@ -1,7 +1,7 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import { type Command, command, oneOf } from "../../core/feature.ts"
-import { type Partition, partitionAt, type State } from "../state.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { command, oneOf, type StrictCommand } from "../../core/feature.ts"
+import { partitionAt, type StrictKafkaState, type StrictPartition } from "../state.ts"
 
 export const recordCount = fc.integer({ min: 1, max: 3 })
 
@@ -14,11 +14,11 @@ const partition = oneOf(0, 0, 0, 0, 1, 1, 2)
 export function onPartition<Arguments extends { readonly [name: string]: string | number | boolean }>(
   weight: number,
   takes: { readonly [name in keyof Arguments]: fc.Arbitrary<Arguments[name]> },
-  play: (partition: Partition, given: Arguments, state: State) => Steps<unknown>,
-): Command<State> {
+  run: (partition: StrictPartition, given: Arguments, state: StrictKafkaState) => ExchangeSteps<unknown>,
+): StrictCommand<StrictKafkaState> {
   type Given = Arguments & { readonly partition: number }
-  return command<State, Given>(weight, { partition, ...takes } as never, function* (state, given) {
+  return command<StrictKafkaState, Given>(weight, { partition, ...takes } as never, function* (state, given) {
     const chosen = partitionAt(state, given.partition)
-    if (chosen !== undefined) yield* play(chosen, given, state)
+    if (chosen !== undefined) yield* run(chosen, given, state)
   })
 }

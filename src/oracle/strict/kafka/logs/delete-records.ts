@@ -1,15 +1,15 @@
 import * as fc from "fast-check"
-import type { Expectation, Steps } from "../../core/exchange.ts"
-import type { Feature } from "../../core/feature.ts"
-import { Matcher } from "../../core/pattern.ts"
-import { convention, guarantee, named } from "../../core/rule.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
+import type { StrictFeature } from "../../core/feature.ts"
+import { FieldMatcher } from "../../core/pattern.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import { isPlain, needs, type Offer, type Partition, type State } from "../state.ts"
+import { isPlain, type KafkaCapabilities, requireApis, type StrictKafkaState, type StrictPartition } from "../state.ts"
 import { onPartition } from "./arguments.ts"
 import { settle } from "./ends.ts"
-import { fetchText, waits } from "./reading.ts"
+import { describeFetch, waits } from "./reading.ts"
 
-const rules = named({
+const rules = defineRules({
   "only-earlier-records-are-deleted": guarantee(
     "DeleteRecords inside a log succeeds, and keeps the records from its offset on",
     "Kafka's Partition.deleteRecordsOnLeader",
@@ -32,18 +32,18 @@ const rules = named({
   ),
 })
 
-type Expect = readonly Expectation<{ readonly logStart: number }>[]
+type Expect = readonly RuleExpectation<{ readonly logStart: number }>[]
 
-function* deleteBefore(partition: Partition, offset: number, expect: Expect, writes: boolean): Steps {
+function* deleteBefore(partition: StrictPartition, offset: number, expect: Expect, writes: boolean): ExchangeSteps {
   const says = `delete the records of partition ${partition.index} before offset ${offset}`
   const { logStart } = yield* ask("deleteRecords", { partition: partition.index, offset }, { says, expect, writes })
   if (logStart !== undefined) partition.start = Math.max(partition.start, logStart)
 }
 
 /** `given` is the offset of the request, which may be -1. */
-function* cut(partition: Partition, offset: number, given = offset): Steps {
+function* cut(partition: StrictPartition, offset: number, given = offset): ExchangeSteps {
   if (partition.mayLag || offset <= partition.start) return
-  const keepsRest = new Matcher(`${offset} or less`, offset, (start) => start <= offset)
+  const keepsRest = new FieldMatcher(`${offset} or less`, offset, (start) => start <= offset)
   const expect: Expect = [
     [rules["only-earlier-records-are-deleted"], { logStart: keepsRest }],
     [rules["logs-start-where-they-were-cut"], { logStart: offset }],
@@ -51,12 +51,12 @@ function* cut(partition: Partition, offset: number, given = offset): Steps {
   yield* deleteBefore(partition, given, expect, true)
 }
 
-export function* deleteAll(partition: Partition): Steps {
+export function* deleteAll(partition: StrictPartition): ExchangeSteps {
   yield* settle(partition)
   yield* cut(partition, partition.end, -1)
 }
 
-export const deleteRecordsFeature: Feature<State, Offer> = {
+export const deleteRecordsFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "delete-records",
   rules,
   commands: {
@@ -87,11 +87,11 @@ export const deleteRecordsFeature: Feature<State, Offer> = {
         wait: waits.forNothing,
       } as const
       yield* ask("fetch", request, {
-        says: fetchText(request),
+        says: describeFetch(request),
         expect: [[rules["deleted-records-are-gone"], { error: "OFFSET_OUT_OF_RANGE" }]],
       })
     }),
   },
   uses: ["produce", "fetch", "offsets", "earliest-offset"],
-  lacks: needs("Produce", "DeleteRecords"),
+  lacks: requireApis("Produce", "DeleteRecords"),
 }

@@ -1,12 +1,12 @@
-import type { Steps } from "../../core/exchange.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
 import { atLeast } from "../../core/pattern.ts"
-import { convention, guarantee, named, type Rule } from "../../core/rule.ts"
+import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Isolation } from "../operations/logs.ts"
-import { type Partition, recordsEnd } from "../state.ts"
-import { hasTransactions, isolationRules, stableOffset } from "./isolation.ts"
+import type { StrictIsolation } from "../operations/logs.ts"
+import { recordsEnd, type StrictPartition } from "../state.ts"
+import { hasTransactions, isolationRules, matchStableOffset } from "./isolation.ts"
 
-export const endRules = named({
+export const endRules = defineRules({
   "latest-offset-follows-all-records": guarantee(
     "The latest offset lies after every acknowledged record",
     "Kafka's Partition.fetchOffsetForTimestamp",
@@ -17,22 +17,22 @@ export const endRules = named({
   ),
 })
 
-export const isolationText = (isolation: Isolation): string =>
+export const describeIsolation = (isolation: StrictIsolation): string =>
   isolation === "read_committed" ? ", read_committed" : ""
 
 /** Asks for the end of a log, and follows the response. Returns whether it lies after all records. */
 export function* readEnd(
-  partition: Partition,
-  isolation: Isolation,
-  exact: Rule = endRules["latest-offset-is-the-next-offset"],
-): Steps<boolean> {
+  partition: StrictPartition,
+  isolation: StrictIsolation,
+  exact: StrictRule = endRules["latest-offset-is-the-next-offset"],
+): ExchangeSteps<boolean> {
   const { index, end, mayLag } = partition
   const least = recordsEnd(partition)
   const { offset = -1 } = yield* ask(
     "offsets",
     { partition: index, at: "latest", isolation },
     {
-      says: `list the latest offset of partition ${index}${isolationText(isolation)}`,
+      says: `list the latest offset of partition ${index}${describeIsolation(isolation)}`,
       expect: [
         [endRules["latest-offset-follows-all-records"], { offset: atLeast(least, end) }],
         [exact, { offset: end }],
@@ -45,9 +45,9 @@ export function* readEnd(
 }
 
 /** Asks where a read_committed consumer stops. Returns whether the response is right. */
-export function* readStableEnd(partition: Partition): Steps<boolean> {
+export function* readStableEnd(partition: StrictPartition): ExchangeSteps<boolean> {
   const { index, mayLag } = partition
-  const right = stableOffset(partition)
+  const right = matchStableOffset(partition)
   const { offset = -1 } = yield* ask(
     "offsets",
     { partition: index, at: "latest", isolation: "read_committed" },
@@ -64,7 +64,7 @@ export function* readStableEnd(partition: Partition): Steps<boolean> {
  * Waits until reads show all that was written, if they may lag. `exact` is the rule that a different end violates, such as one
  * about markers. After a wrong response, reads may still lag.
  */
-export function* settle(partition: Partition, exact?: Rule): Steps {
+export function* settle(partition: StrictPartition, exact?: StrictRule): ExchangeSteps {
   if (!partition.mayLag || !(yield* readEnd(partition, "read_uncommitted", exact))) return
   if (!hasTransactions(partition) || (yield* readStableEnd(partition))) partition.mayLag = false
 }

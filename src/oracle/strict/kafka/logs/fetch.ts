@@ -1,17 +1,17 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import { command, type Feature, oneOf } from "../../core/feature.ts"
-import { guarantee, named } from "../../core/rule.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { command, oneOf, type StrictFeature } from "../../core/feature.ts"
+import { defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import { isPlain, needs, type Offer, type State } from "../state.ts"
+import { isPlain, type KafkaCapabilities, requireApis, type StrictKafkaState } from "../state.ts"
 import { isolation, onPartition } from "./arguments.ts"
 import { followingCommands, followingRules } from "./following.ts"
 import { readRules } from "./read-rules.ts"
-import { fetchText, read, waits } from "./reading.ts"
+import { describeFetch, read, waits } from "./reading.ts"
 import { isUnknown } from "./refused-writes.ts"
 import { fetchFromSeveral, severalReadRules } from "./several.ts"
 
-const rules = named({
+const rules = defineRules({
   "fetches-beyond-the-end-are-refused": guarantee(
     "A fetch beyond the end of a log gets OFFSET_OUT_OF_RANGE, so that the consumer resets its position",
     "Kafka's LocalLog.read and FetchCollector.handleInitializeErrors",
@@ -19,7 +19,7 @@ const rules = named({
 })
 
 /** Fetches from the first partition that does not exist. */
-export function* readMissing({ partitions }: State): Steps {
+export function* readMissing({ partitions }: StrictKafkaState): ExchangeSteps {
   const partition = partitions?.length ?? 0
   const request = { partition, offset: 0, isolation: "read_uncommitted", wait: waits.forNothing } as const
   yield* ask("fetch", request, {
@@ -31,7 +31,7 @@ export function* readMissing({ partitions }: State): Steps {
 /** A batch of one small record has about 70 bytes. */
 const limits = oneOf(0, 0, 0, 1, 1, 100, 200)
 
-export const fetchFeature: Feature<State, Offer> = {
+export const fetchFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "fetch",
   rules: { ...readRules, ...rules, ...severalReadRules, ...followingRules },
   commands: {
@@ -45,7 +45,7 @@ export const fetchFeature: Feature<State, Offer> = {
       const offset = partition.end + (isPlain(partition) ? 1 : 1000)
       const request = { partition: partition.index, offset, isolation, wait: waits.forNothing }
       return ask("fetch", request, {
-        says: `${fetchText(request)}, beyond its end`,
+        says: `${describeFetch(request)}, beyond its end`,
         expect: [[rules["fetches-beyond-the-end-are-refused"], { error: "OFFSET_OUT_OF_RANGE" }]],
       })
     }),
@@ -55,5 +55,5 @@ export const fetchFeature: Feature<State, Offer> = {
     ...followingCommands,
   },
   uses: ["produce", "produce-with-acks-1", "produce-compressed", "produce-shaped"],
-  lacks: needs("Produce", "Fetch"),
+  lacks: requireApis("Produce", "Fetch"),
 }

@@ -1,16 +1,16 @@
-import type { Steps } from "../../core/exchange.ts"
-import { errors, Matcher } from "../../core/pattern.ts"
-import { convention, guarantee, named } from "../../core/rule.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { errors, FieldMatcher } from "../../core/pattern.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Read } from "../operations/logs.ts"
-import { isPlain, newRecords, type Partition, type State } from "../state.ts"
+import type { OffsetValuePairs } from "../operations/logs.ts"
+import { isPlain, newRecords, type StrictKafkaState, type StrictPartition } from "../state.ts"
 import { onPartition } from "./arguments.ts"
 import { settle } from "./ends.ts"
-import { fetchText, readOf, waits } from "./reading.ts"
+import { describeFetch, toOffsetValues, waits } from "./reading.ts"
 import { write } from "./writing.ts"
 
 /** How a consumer at the end of a log learns of a new record. */
-export const followingRules = named({
+export const followingRules = defineRules({
   "writes-wake-waiting-fetches": convention(
     "A fetch at the end of a log waits, and returns as soon as a record is written",
     "Kafka's DelayedFetch.tryComplete",
@@ -30,15 +30,15 @@ const rules = followingRules
 /** A broker may drop a session at any time. */
 const evicted = { error: "FETCH_SESSION_ID_NOT_FOUND" }
 
-function* isQuiet(partition: Partition): Steps<boolean> {
+function* isQuiet(partition: StrictPartition): ExchangeSteps<boolean> {
   yield* settle(partition)
   return isPlain(partition) && !partition.mayLag
 }
 
 /** Returns the new record as a fetch shows it. */
-function* writeOne(partition: Partition, state: State): Steps<Read> {
+function* writeOne(partition: StrictPartition, state: StrictKafkaState): ExchangeSteps<OffsetValuePairs> {
   yield* write(partition, newRecords(state, 1))
-  return readOf(partition.log.slice(-1))
+  return toOffsetValues(partition.log.slice(-1))
 }
 
 export const followingCommands = {
@@ -50,7 +50,7 @@ export const followingCommands = {
       isolation: "read_uncommitted",
       wait: 1500,
     } as const
-    yield* ask("startFetch", request, { says: `start to ${fetchText(request)}, max wait 1500 ms`, expect: [] })
+    yield* ask("startFetch", request, { says: `start to ${describeFetch(request)}, max wait 1500 ms`, expect: [] })
     const records = yield* writeOne(partition, state)
     yield* ask(
       "awaitFetch",
@@ -71,7 +71,7 @@ export const followingCommands = {
       { ...position, epoch: 0 },
       {
         says: `open a fetch session for partition ${position.partition} from offset ${position.offset}`,
-        expect: [[delivers, { records: [], hasSession: new Matcher("or not", true, () => true) }]],
+        expect: [[delivers, { records: [], hasSession: new FieldMatcher("or not", true, () => true) }]],
       },
     )
     if (hasSession !== true) return

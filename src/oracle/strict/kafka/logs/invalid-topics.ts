@@ -1,12 +1,12 @@
 import * as fc from "fast-check"
 import { command, oneOf } from "../../core/feature.ts"
-import { convention, named } from "../../core/rule.ts"
+import { convention, defineRules } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { State } from "../state.ts"
+import type { StrictKafkaState } from "../state.ts"
 import { describeMissing } from "./metadata.ts"
 
 /** Requests about topics that must change nothing. */
-export const invalidTopicRules = named({
+export const invalidTopicRules = defineRules({
   "existing-topics-are-not-created": convention(
     "CreateTopics for a topic that exists gets TOPIC_ALREADY_EXISTS",
     "Kafka's ReplicationControlManager.createTopics",
@@ -36,7 +36,7 @@ export const invalidTopicRules = named({
 const rules = invalidTopicRules
 
 export const invalidTopicCommands = {
-  "create-an-existing-topic": command(1, {}, function* ({ partitions }: State) {
+  "create-an-existing-topic": command(1, {}, function* ({ partitions }: StrictKafkaState) {
     if (partitions === undefined) return
     yield* ask(
       "tryTopic",
@@ -70,18 +70,22 @@ export const invalidTopicCommands = {
     )
   }),
 
-  "create-a-topic-with-invalid-replicas": command(1, { factor: oneOf(0, 1000) }, function* (_: State, { factor }) {
-    yield* ask(
-      "tryTopic",
-      { other: `${factor}-replicas`, partitions: 1, replicationFactor: factor },
-      {
-        says: `create another topic with replication factor ${factor}`,
-        expect: [[rules["invalid-replication-factors-are-refused"], { error: "INVALID_REPLICATION_FACTOR" }]],
-      },
-    )
-  }),
+  "create-a-topic-with-invalid-replicas": command(
+    1,
+    { factor: oneOf(0, 1000) },
+    function* (_: StrictKafkaState, { factor }) {
+      yield* ask(
+        "tryTopic",
+        { other: `${factor}-replicas`, partitions: 1, replicationFactor: factor },
+        {
+          says: `create another topic with replication factor ${factor}`,
+          expect: [[rules["invalid-replication-factors-are-refused"], { error: "INVALID_REPLICATION_FACTOR" }]],
+        },
+      )
+    },
+  ),
 
-  "remove-partitions": command(1, { fewer: fc.nat(1) }, function* ({ partitions }: State, { fewer }) {
+  "remove-partitions": command(1, { fewer: fc.nat(1) }, function* ({ partitions }: StrictKafkaState, { fewer }) {
     if (partitions === undefined) return
     const total = Math.max(1, partitions.length - fewer)
     yield* ask(
@@ -95,7 +99,7 @@ export const invalidTopicCommands = {
     )
   }),
 
-  "validate-a-topic": command(1, {}, function* ({ offer }: State) {
+  "validate-a-topic": command(1, {}, function* ({ offer }: StrictKafkaState) {
     const rule = rules["validation-creates-no-topic"]
     yield* ask(
       "tryTopic",

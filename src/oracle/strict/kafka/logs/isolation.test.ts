@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { append, newPartition } from "../state.ts"
-import { stableOffset } from "./isolation.ts"
+import { matchStableOffset } from "./isolation.ts"
 
 const record = { key: null, value: "r", headers: [], time: 0 }
 
@@ -16,6 +16,6 @@ test.each([
     append(partition, 1, [record, record], { outcome })
     append(partition, 3, [record])
     partition.start = start
-    expect([0, 1, 2, 3, 4, 5].filter((offset) => stableOffset(partition).allows(offset, {}))).toEqual(right)
+    expect([0, 1, 2, 3, 4, 5].filter((offset) => matchStableOffset(partition).allows(offset, {}))).toEqual(right)
   },
 )

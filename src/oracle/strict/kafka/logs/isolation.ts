@@ -1,11 +1,11 @@
-import type { Expectation } from "../../core/exchange.ts"
-import { Matcher } from "../../core/pattern.ts"
-import { guarantee, named, type Rule } from "../../core/rule.ts"
-import type { Fetched, Isolation, Read } from "../operations/logs.ts"
-import { type Entry, lastStableOffset, type Partition, type Transaction } from "../state.ts"
+import type { RuleExpectation } from "../../core/exchange.ts"
+import { FieldMatcher } from "../../core/pattern.ts"
+import { defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
+import type { OffsetValuePairs, StrictFetchResponse, StrictIsolation } from "../operations/logs.ts"
+import { lastStableOffset, type StrictLogEntry, type StrictPartition, type StrictTransaction } from "../state.ts"
 
 /** Reads check these rules, and the feature of transactions lists them. */
-export const isolationRules = named({
+export const isolationRules = defineRules({
   "aborted-records-stay-hidden": guarantee(
     "A read_committed consumer gets no record of an aborted transaction, even if a size limit truncates the response",
     "Kafka's LocalLog.addAbortedTransactions and CompletedFetch.nextFetchedRecord",
@@ -24,10 +24,15 @@ export const isolationRules = named({
   ),
 })
 
-export const hasTransactions = ({ log }: Partition): boolean => log.some(({ transaction }) => transaction !== undefined)
+export const hasTransactions = ({ log }: StrictPartition): boolean =>
+  log.some(({ transaction }) => transaction !== undefined)
 
 /** The records that a consumer gets from an offset on. */
-export function visibleFrom(partition: Partition, from: number, isolation: Isolation): readonly Entry[] {
+export function listVisibleRecords(
+  partition: StrictPartition,
+  from: number,
+  isolation: StrictIsolation,
+): readonly StrictLogEntry[] {
   const rest = partition.log.filter(({ offset }) => offset >= from)
   if (isolation === "read_uncommitted") return rest
   const stable = lastStableOffset(partition)
@@ -35,14 +40,23 @@ export function visibleFrom(partition: Partition, from: number, isolation: Isola
 }
 
 /** What a read_committed fetch must not show. `right` is its whole response. */
-export function hidden(partition: Partition, from: number, right: Read): readonly Expectation<Fetched>[] {
+export function expectHidden(
+  partition: StrictPartition,
+  from: number,
+  right: OffsetValuePairs,
+): readonly RuleExpectation<StrictFetchResponse>[] {
   const rest = partition.log.filter(({ offset }) => offset >= from)
   const stable = lastStableOffset(partition)
-  const without = (rule: Rule, outcome: Transaction["outcome"], entries: readonly Entry[]): Expectation<Fetched>[] => {
+  const without = (
+    rule: StrictRule,
+    outcome: StrictTransaction["outcome"],
+    entries: readonly StrictLogEntry[],
+  ): RuleExpectation<StrictFetchResponse>[] => {
     const values = entries.map(({ value }) => value)
-    const isClean = (records: Read): boolean => !records.some(([at]) => entries.some(({ offset }) => offset === at))
-    const says = `without ${values.join(", ")} (${outcome === "open" ? "not stable yet" : outcome})`
-    return entries.length === 0 ? [] : [[rule, { records: new Matcher(says, right, isClean) }]]
+    const isClean = (records: OffsetValuePairs): boolean =>
+      !records.some(([at]) => entries.some(({ offset }) => offset === at))
+    const description = `without ${values.join(", ")} (${outcome === "open" ? "not stable yet" : outcome})`
+    return entries.length === 0 ? [] : [[rule, { records: new FieldMatcher(description, right, isClean) }]]
   }
   const aborted = rest.filter(({ offset, transaction }) => offset < stable && transaction?.outcome === "aborted")
   const unstable = rest.filter(({ offset }) => offset >= stable)
@@ -56,10 +70,10 @@ export function hidden(partition: Partition, from: number, right: Read): readonl
  * Any offset that has the same records below it as Kafka's last stable offset. So a server may have markers of its own. If
  * DeleteRecords has cut into an open transaction, the offset may lie among its deleted records: Kafka 4.4 names the start of the batch.
  */
-export function stableOffset(partition: Partition): Matcher<number> {
+export function matchStableOffset(partition: StrictPartition): FieldMatcher<number> {
   const stable = lastStableOffset(partition)
   const begin = partition.log.find(({ transaction }) => transaction?.outcome === "open")?.offset ?? stable
   const isAmong = (given: number): boolean =>
     given >= 0 && partition.log.every(({ offset }) => (offset < given ? offset < stable : offset >= begin))
-  return new Matcher(String(stable), stable, isAmong)
+  return new FieldMatcher(String(stable), stable, isAmong)
 }

@@ -1,16 +1,16 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import { command, type Feature } from "../../core/feature.ts"
-import { Matcher } from "../../core/pattern.ts"
-import { convention, guarantee, named, type Rule } from "../../core/rule.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { command, type StrictFeature } from "../../core/feature.ts"
+import { FieldMatcher } from "../../core/pattern.ts"
+import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Placement } from "../operations/topics.ts"
-import type { Offer, State } from "../state.ts"
+import type { StrictPlacement } from "../operations/topics.ts"
+import type { KafkaCapabilities, StrictKafkaState } from "../state.ts"
 
 const handler = "Kafka's KafkaApis.handleTopicMetadataRequest"
 const guide = "Kafka protocol guide, Retrieving Supported API versions"
 
-const rules = named({
+const rules = defineRules({
   "any-broker-describes-the-topic": guarantee(
     "Any broker can bootstrap a client: it lists all partitions of a topic",
     "Kafka protocol guide, Partitioning and bootstrapping",
@@ -41,8 +41,8 @@ const brokerText = (broker: number): string => `broker ${broker + 1} of the list
 export function* describeMissing(
   broker: number,
   other?: string,
-  rule: Rule = rules["missing-topics-are-unknown"],
-): Steps {
+  rule: StrictRule = rules["missing-topics-are-unknown"],
+): ExchangeSteps {
   yield* ask(
     "metadata",
     { broker, other, mayBeMissing: true },
@@ -53,7 +53,7 @@ export function* describeMissing(
   )
 }
 
-const isOrderly = ({ leader, isr, replicas }: Placement): boolean =>
+const isValidPlacement = ({ leader, isr, replicas }: StrictPlacement): boolean =>
   isr.includes(leader) && isr.every((broker) => replicas.includes(broker))
 
 /** Returns the leaders that a broker names. `known` are those of an earlier response. */
@@ -61,12 +61,12 @@ function* describe(
   partitions: number,
   broker: number,
   known?: readonly number[],
-): Steps<readonly number[] | undefined> {
-  const example = Array.from({ length: partitions }, (): Placement => ({ leader: 1, isr: [1], replicas: [1] }))
-  const placements = new Matcher<readonly Placement[]>("with leader in ISR in replicas", example, (all) =>
-    all.every(isOrderly),
+): ExchangeSteps<readonly number[] | undefined> {
+  const example = Array.from({ length: partitions }, (): StrictPlacement => ({ leader: 1, isr: [1], replicas: [1] }))
+  const placements = new FieldMatcher<readonly StrictPlacement[]>("with leader in ISR in replicas", example, (all) =>
+    all.every(isValidPlacement),
   )
-  const any = new Matcher<readonly number[]>(
+  const any = new FieldMatcher<readonly number[]>(
     "any",
     example.map(({ leader }) => leader),
     () => true,
@@ -89,23 +89,23 @@ function* describe(
 
 const broker = fc.nat(2)
 
-export const metadataFeature: Feature<State, Offer> = {
+export const metadataFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "metadata",
   rules,
   commands: {
-    metadata: command(3, { broker }, function* ({ partitions, offer }: State, { broker }) {
+    metadata: command(3, { broker }, function* ({ partitions, offer }: StrictKafkaState, { broker }) {
       if (partitions === undefined) return
       const leaders = yield* describe(partitions.length, broker % offer.brokers)
       yield* describe(partitions.length, (broker + 1) % offer.brokers, leaders)
     }),
 
     // The second request shows whether the first has created the topic.
-    "describe-a-missing-topic": command(1, { broker }, function* ({ offer }: State, { broker }) {
+    "describe-a-missing-topic": command(1, { broker }, function* ({ offer }: StrictKafkaState, { broker }) {
       yield* describeMissing(broker % offer.brokers, "missing")
       yield* describeMissing(broker % offer.brokers, "missing")
     }),
 
-    "api-versions": command(2, { broker }, function* ({ offer }: State, given) {
+    "api-versions": command(2, { broker }, function* ({ offer }: StrictKafkaState, given) {
       const broker = given.broker % offer.brokers
       const says = `get the API versions of ${brokerText(broker)}`
       yield* ask("apiVersions", { broker }, { says, expect: [[rules["api-versions-agree"], { differing: [] }]] })

@@ -1,16 +1,24 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import type { Feature } from "../../core/feature.ts"
-import { convention, guarantee, named, type Rule } from "../../core/rule.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import type { StrictFeature } from "../../core/feature.ts"
+import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import { type Entry, isPlain, needs, newRecords, type Offer, type Partition, type State } from "../state.ts"
+import {
+  isPlain,
+  type KafkaCapabilities,
+  newRecords,
+  requireApis,
+  type StrictKafkaState,
+  type StrictLogEntry,
+  type StrictPartition,
+} from "../state.ts"
 import { isolation, onPartition, recordCount } from "./arguments.ts"
-import { endRules, isolationText, readEnd, readStableEnd, settle } from "./ends.ts"
+import { describeIsolation, endRules, readEnd, readStableEnd, settle } from "./ends.ts"
 import { hasTransactions } from "./isolation.ts"
 import { read } from "./reading.ts"
 import { write } from "./writing.ts"
 
-const rules = named({
+const rules = defineRules({
   "earliest-offset-is-the-log-start": guarantee(
     "The earliest offset is the first one that was not deleted",
     "Kafka's UnifiedLog.fetchOffsetByTimestamp",
@@ -29,20 +37,25 @@ const rules = named({
   ),
 })
 
-type Timed = Entry & { readonly time: number }
+type Timed = StrictLogEntry & { readonly time: number }
 
 /**
  * The records that were not deleted, if their times are known. Markers have the broker's time, and so have all records of a
  * topic with LogAppendTime, which a fetch shows.
  */
-function* timedRecords(partition: Partition): Steps<readonly Timed[]> {
+function* readTimedRecords(partition: StrictPartition): ExchangeSteps<readonly Timed[]> {
   const { log, start, end } = partition
   if (start === end || !isPlain(partition) || log.some(({ time }) => time === null)) return []
   const { times = [] } = yield* read(partition, end - 1)
   return times.length === 0 ? [] : (log.slice(start) as Timed[])
 }
 
-function* find(partition: Partition, at: number | "largest time", rule: Rule, right: Timed | undefined): Steps {
+function* find(
+  partition: StrictPartition,
+  at: number | "largest time",
+  rule: StrictRule,
+  right: Timed | undefined,
+): ExchangeSteps {
   const { index, mayLag } = partition
   const { offset = -1, time = null } = right ?? {}
   yield* ask(
@@ -59,7 +72,7 @@ function* find(partition: Partition, at: number | "largest time", rule: Rule, ri
   )
 }
 
-export const offsetsFeature: Feature<State, Offer> = {
+export const offsetsFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "offsets",
   rules: { ...endRules, ...rules },
   commands: {
@@ -75,7 +88,7 @@ export const offsetsFeature: Feature<State, Offer> = {
         "offsets",
         { partition: index, at: "earliest", isolation },
         {
-          says: `list the earliest offset of partition ${index}${isolationText(isolation)}`,
+          says: `list the earliest offset of partition ${index}${describeIsolation(isolation)}`,
           expect: [[rules["earliest-offset-is-the-log-start"], { offset: start }]],
         },
       ),
@@ -83,7 +96,7 @@ export const offsetsFeature: Feature<State, Offer> = {
 
     // The time is that of a record, deleted or not, or a millisecond later.
     "offset-by-time": onPartition(5, { back: fc.nat(6), later: fc.nat(1) }, function* (partition, { back, later }) {
-      const records = yield* timedRecords(partition)
+      const records = yield* readTimedRecords(partition)
       if (records.length === 0) return
       const at = (partition.log.at(-1 - (back % partition.log.length))?.time ?? 0) + later
       const first = records.find(({ time }) => time >= at)
@@ -93,7 +106,7 @@ export const offsetsFeature: Feature<State, Offer> = {
     "offset-of-the-largest-time": onPartition(2, {}, function* (partition) {
       // Kafka may name a deleted record.
       if (partition.start > 0) return
-      const [latest] = (yield* timedRecords(partition)).toSorted((a, b) => b.time - a.time)
+      const [latest] = (yield* readTimedRecords(partition)).toSorted((a, b) => b.time - a.time)
       if (latest !== undefined) yield* find(partition, "largest time", rules["largest-time-finds-its-record"], latest)
     }),
 
@@ -106,5 +119,5 @@ export const offsetsFeature: Feature<State, Offer> = {
     }),
   },
   uses: ["produce", "produce-compressed", "delete-records"],
-  lacks: needs("Produce", "ListOffsets"),
+  lacks: requireApis("Produce", "ListOffsets"),
 }

@@ -1,17 +1,17 @@
 import * as fc from "fast-check"
-import { type Feature, oneOf } from "../../core/feature.ts"
-import { convention, named } from "../../core/rule.ts"
+import { oneOf, type StrictFeature } from "../../core/feature.ts"
+import { convention, defineRules } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { KafkaRecord } from "../operations/logs.ts"
-import { append, needs, newRecords, type Offer, type State } from "../state.ts"
+import type { StrictRecord } from "../operations/logs.ts"
+import { append, type KafkaCapabilities, newRecords, requireApis, type StrictKafkaState } from "../state.ts"
 import { onPartition, recordCount } from "./arguments.ts"
 import { settle } from "./ends.ts"
 import { read } from "./reading.ts"
 import { refusedWriteCommands, refusedWriteRules } from "./refused-writes.ts"
 import { produceToSeveral, severalWriteRules } from "./several.ts"
-import { batchText, write, writeRules } from "./writing.ts"
+import { describeBatch, write, writeRules } from "./writing.ts"
 
-const rules = named({
+const rules = defineRules({
   "acks-0-gets-no-answer": convention(
     "A broker sends no response to a write with acks=0",
     "Kafka's KafkaApis.handleProduceRequest",
@@ -32,9 +32,9 @@ const shapes = {
   "null value": ({ value }) => ({ key: value, value: null }),
   "empty value": () => ({ value: "" }),
   "large value": ({ value }) => ({ value: `${value} (70000 bytes)` }),
-} satisfies Record<string, (record: KafkaRecord) => Partial<KafkaRecord>>
+} satisfies Record<string, (record: StrictRecord) => Partial<StrictRecord>>
 
-export const produceFeature: Feature<State, Offer> = {
+export const produceFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "produce",
   rules: { ...writeRules, ...rules, ...severalWriteRules, ...refusedWriteRules },
   commands: {
@@ -49,7 +49,7 @@ export const produceFeature: Feature<State, Offer> = {
     "produce-with-acks-0": onPartition(2, { count: recordCount }, function* (partition, { count }, state) {
       const request = { partition: partition.index, records: newRecords(state, count), acks: "0" } as const
       yield* ask("produce", request, {
-        says: `produce ${batchText(request)} with acks=0`,
+        says: `produce ${describeBatch(request)} with acks=0`,
         expect: [[rules["acks-0-gets-no-answer"], { answered: false }]],
       })
       append(partition, partition.end, request.records)
@@ -69,7 +69,7 @@ export const produceFeature: Feature<State, Offer> = {
       4,
       { count: recordCount, shape: fc.constantFrom(...(Object.keys(shapes) as (keyof typeof shapes)[])) },
       function* (partition, { count, shape }, state) {
-        const change: (record: KafkaRecord) => Partial<KafkaRecord> = shapes[shape]
+        const change: (record: StrictRecord) => Partial<StrictRecord> = shapes[shape]
         const records = newRecords(state, count).map((one, at) => (at === 1 ? one : { ...one, ...change(one) }))
         yield* write(partition, records)
         yield* read(partition, partition.end - count)
@@ -85,5 +85,5 @@ export const produceFeature: Feature<State, Offer> = {
     ...refusedWriteCommands,
   },
   uses: ["fetch"],
-  lacks: needs("Produce"),
+  lacks: requireApis("Produce"),
 }

@@ -1,8 +1,8 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 
 const format = "Kafka's documentation, Implementation, Message Format"
 
-export const readRules = named({
+export const readRules = defineRules({
   "logs-can-be-read": guarantee(
     "A fetch at any offset from the start to the end of a log succeeds",
     "Kafka's Partition.readRecords and LocalLog.read",

@@ -1,14 +1,14 @@
-import type { Expectation, Steps } from "../../core/exchange.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { command } from "../../core/feature.ts"
 import { anyError, errors } from "../../core/pattern.ts"
-import { convention, guarantee, named, type Rule } from "../../core/rule.ts"
+import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Produce } from "../operations/logs.ts"
-import { append, newRecords, type Partition, type State } from "../state.ts"
+import type { StrictProduceRequest } from "../operations/logs.ts"
+import { append, newRecords, type StrictKafkaState, type StrictPartition } from "../state.ts"
 import { onPartition } from "./arguments.ts"
-import { batchText } from "./writing.ts"
+import { describeBatch } from "./writing.ts"
 
-export const refusedWriteRules = named({
+export const refusedWriteRules = defineRules({
   "writes-to-missing-partitions-are-refused": guarantee(
     "A write to a partition or a topic that does not exist is not acknowledged",
     "Kafka's KafkaApis.handleProduceRequest",
@@ -37,16 +37,16 @@ export const refusedWriteRules = named({
 
 const rules = refusedWriteRules
 
-export const isUnknown: Expectation<object> = [
+export const isUnknown: RuleExpectation<object> = [
   rules["missing-partitions-are-unknown"],
   ...errors("UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID"),
 ]
 
 /** Writes to the first partition that does not exist. */
-export function* writeToMissing(state: State): Steps {
+export function* writeToMissing(state: StrictKafkaState): ExchangeSteps {
   const request = { partition: state.partitions?.length ?? 0, records: newRecords(state, 1), acks: "all" } as const
   yield* ask("produce", request, {
-    says: `produce ${batchText(request)}${state.partitions === undefined ? " of the deleted topic" : ", which does not exist"}`,
+    says: `produce ${describeBatch(request)}${state.partitions === undefined ? " of the deleted topic" : ", which does not exist"}`,
     expect: [[rules["writes-to-missing-partitions-are-refused"], anyError("UNKNOWN_TOPIC_OR_PARTITION")], isUnknown],
     // Otherwise a later topic or partition might hold the record.
     writes: true,
@@ -54,17 +54,17 @@ export function* writeToMissing(state: State): Steps {
 }
 
 /** A write that Kafka refuses, and that another server may accept without harm. */
-function* writeOddly(
-  state: State,
-  partition: Partition,
-  how: Partial<Produce>,
+function* sendInvalidWrite(
+  state: StrictKafkaState,
+  partition: StrictPartition,
+  how: Partial<StrictProduceRequest>,
   remark: string,
   refusal: Refusal,
-): Steps {
+): ExchangeSteps {
   const request = { partition: partition.index, records: newRecords(state, 1), acks: "all", ...how } as const
   const [rule, error] = refusal
   const { offset } = yield* ask("produce", request, {
-    says: `produce ${batchText(request)} ${remark}`,
+    says: `produce ${describeBatch(request)} ${remark}`,
     expect: [[rule, { error }]],
   })
   if (offset === undefined) return
@@ -72,7 +72,7 @@ function* writeOddly(
   partition.mayLag = true
 }
 
-type Refusal = readonly [rule: Rule, error: string]
+type Refusal = readonly [rule: StrictRule, error: string]
 
 export const refusedWriteCommands = {
   "produce-to-a-missing-partition": command(1, {}, writeToMissing),
@@ -80,7 +80,7 @@ export const refusedWriteCommands = {
   "produce-a-corrupt-batch": onPartition(1, {}, ({ index }, _, state) => {
     const request = { partition: index, records: newRecords(state, 1), acks: "all", hasWrongChecksum: true } as const
     return ask("produce", request, {
-      says: `produce ${batchText(request)} with a wrong checksum`,
+      says: `produce ${describeBatch(request)} with a wrong checksum`,
       expect: [
         [rules["corrupt-batches-are-refused"], anyError("CORRUPT_MESSAGE")],
         [rules["corrupt-batches-are-named"], { error: "CORRUPT_MESSAGE" }],
@@ -90,7 +90,7 @@ export const refusedWriteCommands = {
   }),
 
   "produce-with-invalid-acks": onPartition(1, {}, (partition, _, state) =>
-    writeOddly(state, partition, { acks: "2" }, "with acks=2", [
+    sendInvalidWrite(state, partition, { acks: "2" }, "with acks=2", [
       rules["invalid-acks-are-refused"],
       "INVALID_REQUIRED_ACKS",
     ]),
@@ -98,7 +98,7 @@ export const refusedWriteCommands = {
 
   "produce-to-a-follower": onPartition(1, {}, function* (partition, _, state) {
     if (state.offer.brokers === 1) return
-    yield* writeOddly(state, partition, { avoidsLeader: true }, "at a broker that does not lead it", [
+    yield* sendInvalidWrite(state, partition, { avoidsLeader: true }, "at a broker that does not lead it", [
       rules["only-leaders-take-writes"],
       "NOT_LEADER_OR_FOLLOWER",
     ])

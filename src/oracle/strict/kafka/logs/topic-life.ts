@@ -1,12 +1,12 @@
-import type { Answer, Expectation, Steps } from "../../core/exchange.ts"
-import { Matcher } from "../../core/pattern.ts"
-import { convention, guarantee, named } from "../../core/rule.ts"
+import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
+import { FieldMatcher } from "../../core/pattern.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Served } from "../operations/topics.ts"
+import type { ReadyTopic } from "../operations/topics.ts"
 import { hasOpenTransaction } from "../producers/state.ts"
-import { newPartition, type State } from "../state.ts"
+import { newPartition, type StrictKafkaState } from "../state.ts"
 
-export const lifeRules = named({
+export const lifeRules = defineRules({
   "topics-can-be-created": guarantee(
     "A new topic can be created. Soon every broker knows it, and each of its partitions has an available leader",
     "Kafka's ReplicationControlManager.createTopic",
@@ -28,38 +28,38 @@ export const lifeRules = named({
 const rules = lifeRules
 
 /** The model uses no more partitions than this, however many a server makes. */
-const mostPartitions = 64
+const maxPartitions = 64
 
-export const somePartitions = (example: number): Matcher<number> =>
-  new Matcher(`1 to ${mostPartitions}`, example, (count) => count >= 1 && count <= mostPartitions)
+export const somePartitions = (example: number): FieldMatcher<number> =>
+  new FieldMatcher(`1 to ${maxPartitions}`, example, (count) => count >= 1 && count <= maxPartitions)
 
 /** Follows the number of partitions in a response. */
-export function grow(state: State, { partitions = 0 }: Answer<Served>): void {
+export function grow(state: StrictKafkaState, { partitions = 0 }: StrictResponse<ReadyTopic>): void {
   const old = state.partitions ?? []
-  const length = Math.min(partitions, mostPartitions)
+  const length = Math.min(partitions, maxPartitions)
   state.partitions = Array.from({ length }, (_, index) => old[index] ?? newPartition(index))
 }
 
-export function* createTopic(state: State, wanted: number): Steps {
+export function* createTopic(state: StrictKafkaState, wanted: number): ExchangeSteps {
   const { oldTopicId, offer } = state
   const partitions = offer.partitions ?? wanted
   const served = { partitions: somePartitions(partitions) }
   // Old servers give a topic no id.
-  const withId = { ...served, topicId: new Matcher("of any kind", "first", () => true) }
-  const expect: Expectation<Served>[] = [[rules["topics-can-be-created"], served, withId]]
+  const withId = { ...served, topicId: new FieldMatcher("of any kind", "first", () => true) }
+  const expect: RuleExpectation<ReadyTopic>[] = [[rules["topics-can-be-created"], served, withId]]
   if (offer.versions.CreateTopics !== undefined) expect.push([rules["topics-have-their-partitions"], { partitions }])
   if (oldTopicId !== undefined) {
-    const topicId = new Matcher(`other than ${oldTopicId}`, `${oldTopicId}+`, (id) => id !== oldTopicId)
+    const topicId = new FieldMatcher(`other than ${oldTopicId}`, `${oldTopicId}+`, (id) => id !== oldTopicId)
     expect.push([rules["new-topics-get-new-ids"], { topicId }])
   }
   const says = `create the topic with ${partitions} ${partitions === 1 ? "partition" : "partitions"}`
-  const answer = yield* ask("createTopic", { partitions }, { says, expect, writes: true })
-  grow(state, answer)
-  state.topicId = answer.topicId
+  const response = yield* ask("createTopic", { partitions }, { says, expect, writes: true })
+  grow(state, response)
+  state.topicId = response.topicId
 }
 
 /** Returns whether the topic is deleted now. What a deletion does to an open transaction depends on timing. */
-export function* deleteTopic(state: State): Steps<boolean> {
+export function* deleteTopic(state: StrictKafkaState): ExchangeSteps<boolean> {
   if (state.partitions === undefined) return true
   if (hasOpenTransaction(state.producers) || state.keepsTopic === true) return false
   yield* ask(

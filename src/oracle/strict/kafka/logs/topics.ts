@@ -1,10 +1,10 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../core/exchange.ts"
-import { type Command, command, type Feature, oneOf } from "../../core/feature.ts"
+import type { ExchangeSteps } from "../../core/exchange.ts"
+import { command, oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"
 import { anyError } from "../../core/pattern.ts"
-import { guarantee, named } from "../../core/rule.ts"
+import { defineRules, guarantee } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import { needs, type Offer, type State } from "../state.ts"
+import { type KafkaCapabilities, requireApis, type StrictKafkaState } from "../state.ts"
 import { readMissing } from "./fetch.ts"
 import { invalidTopicCommands, invalidTopicRules } from "./invalid-topics.ts"
 import { describeMissing } from "./metadata.ts"
@@ -12,7 +12,7 @@ import { waits } from "./reading.ts"
 import { writeToMissing } from "./refused-writes.ts"
 import { createTopic, deleteTopic, grow, lifeRules, somePartitions } from "./topic-life.ts"
 
-const rules = named({
+const rules = defineRules({
   "new-topics-are-empty": guarantee(
     "A topic that is created again has none of the records of the deleted one",
     "Kafka's ReplicaManager.applyDelta",
@@ -29,7 +29,7 @@ const rules = named({
 
 const fromStart = { partition: 0, offset: 0, isolation: "read_uncommitted", wait: waits.forNothing } as const
 
-function* createAgain(state: State, partitions: number): Steps {
+function* createAgain(state: StrictKafkaState, partitions: number): ExchangeSteps {
   yield* createTopic(state, partitions)
   yield* ask("fetch", fromStart, {
     says: "fetch partition 0 from offset 0",
@@ -50,18 +50,18 @@ function* createAgain(state: State, partitions: number): Steps {
 }
 
 /** The topic comes back at once, so that the rest of the run has one. */
-const whileDeleted = (use: (state: State) => Steps): Command<State> =>
-  command(1, {}, function* (state: State) {
+const whileDeleted = (use: (state: StrictKafkaState) => ExchangeSteps): StrictCommand<StrictKafkaState> =>
+  command(1, {}, function* (state: StrictKafkaState) {
     if (!(yield* deleteTopic(state))) return
     yield* use(state)
     yield* createAgain(state, 2)
   })
 
-export const topicsFeature: Feature<State, Offer> = {
+export const topicsFeature: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "topics",
   rules: { ...lifeRules, ...rules, ...invalidTopicRules },
   commands: {
-    "recreate-topic": command(1, { partitions: oneOf(2, 1, 3) }, function* (state: State, { partitions }) {
+    "recreate-topic": command(1, { partitions: oneOf(2, 1, 3) }, function* (state: StrictKafkaState, { partitions }) {
       if (yield* deleteTopic(state)) yield* createAgain(state, partitions)
     }),
 
@@ -69,26 +69,30 @@ export const topicsFeature: Feature<State, Offer> = {
     "produce-to-a-deleted-topic": whileDeleted(writeToMissing),
     "fetch-from-a-deleted-topic": whileDeleted(readMissing),
 
-    "add-partitions": command(2, { more: fc.integer({ min: 1, max: 2 }) }, function* (state: State, { more }) {
-      if (state.partitions === undefined || state.partitions.length > 3 || state.keepsTopic === true) return
-      const total = state.partitions.length + more
-      const answer = yield* ask(
-        "addPartitions",
-        { total },
-        {
-          says: `raise the number of partitions to ${total}`,
-          expect: [
-            [rules["partitions-can-be-added"], { partitions: somePartitions(total) }],
-            [lifeRules["topics-have-their-partitions"], { partitions: total }],
-          ],
-          writes: true,
-        },
-      )
-      grow(state, answer)
-    }),
+    "add-partitions": command(
+      2,
+      { more: fc.integer({ min: 1, max: 2 }) },
+      function* (state: StrictKafkaState, { more }) {
+        if (state.partitions === undefined || state.partitions.length > 3 || state.keepsTopic === true) return
+        const total = state.partitions.length + more
+        const response = yield* ask(
+          "addPartitions",
+          { total },
+          {
+            says: `raise the number of partitions to ${total}`,
+            expect: [
+              [rules["partitions-can-be-added"], { partitions: somePartitions(total) }],
+              [lifeRules["topics-have-their-partitions"], { partitions: total }],
+            ],
+            writes: true,
+          },
+        )
+        grow(state, response)
+      },
+    ),
 
     ...invalidTopicCommands,
   },
   uses: ["produce", "fetch", "offsets", "metadata", "produce-to-several", "fetch-from-several"],
-  lacks: needs("CreateTopics"),
+  lacks: requireApis("CreateTopics"),
 }

@@ -1,11 +1,11 @@
-import type { Expectation, Steps } from "../../core/exchange.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { atLeast } from "../../core/pattern.ts"
-import { convention, guarantee, named, type Rule } from "../../core/rule.ts"
+import { convention, defineRules, guarantee, type StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { Batch, KafkaRecord, Produce } from "../operations/logs.ts"
-import { append, type Partition, recordsEnd } from "../state.ts"
+import type { StrictBatch, StrictProduceRequest, StrictRecord } from "../operations/logs.ts"
+import { append, recordsEnd, type StrictPartition } from "../state.ts"
 
-export const writeRules = named({
+export const writeRules = defineRules({
   "writes-are-appended": guarantee(
     "A valid batch is accepted, at an offset after all earlier records of its partition",
     "Kafka's UnifiedLog.append",
@@ -14,15 +14,15 @@ export const writeRules = named({
 })
 
 /** What a write of a new batch must return. `exact` is the rule that a gap before it violates. */
-export const appended = (
-  partition: Partition,
-  exact: Rule = writeRules["offsets-have-no-gaps"],
-): readonly Expectation<{ readonly offset: number }>[] => [
+export const expectAppended = (
+  partition: StrictPartition,
+  exact: StrictRule = writeRules["offsets-have-no-gaps"],
+): readonly RuleExpectation<{ readonly offset: number }>[] => [
   [writeRules["writes-are-appended"], { offset: atLeast(recordsEnd(partition), partition.end) }],
   [exact, { offset: partition.end }],
 ]
 
-function recordText({ key, value, headers }: KafkaRecord): string {
+function describeRecord({ key, value, headers }: StrictRecord): string {
   const quoted = (text: string | null): string => (text === "" ? '""' : String(text))
   const extras = [
     ...(key === null ? [] : [`key ${quoted(key)}`]),
@@ -32,19 +32,19 @@ function recordText({ key, value, headers }: KafkaRecord): string {
 }
 
 /** "r1, r2 to partition 0" */
-export const batchText = ({ partition, records }: Batch): string =>
-  `${records.map(recordText).join(", ")} to partition ${partition}`
+export const describeBatch = ({ partition, records }: StrictBatch): string =>
+  `${records.map(describeRecord).join(", ")} to partition ${partition}`
 
 /** Writes a batch without a producer id. `remark` ends the words of the request. */
 export function* write(
-  partition: Partition,
-  records: readonly KafkaRecord[],
-  how: Partial<Produce> = {},
+  partition: StrictPartition,
+  records: readonly StrictRecord[],
+  how: Partial<StrictProduceRequest> = {},
   remark = "",
-): Steps {
+): ExchangeSteps {
   const request = { partition: partition.index, records, acks: "all", ...how } as const
-  const says = `produce ${batchText(request)} with acks=${request.acks}${remark}`
-  const { offset } = yield* ask("produce", request, { says, expect: appended(partition), writes: true })
+  const says = `produce ${describeBatch(request)} with acks=${request.acks}${remark}`
+  const { offset } = yield* ask("produce", request, { says, expect: expectAppended(partition), writes: true })
   if (offset !== undefined) append(partition, offset, records)
   if (request.acks !== "all") partition.mayLag = true
 }

@@ -1,7 +1,7 @@
-import type { Sender } from "./offsets.ts"
+import type { RequestingMember } from "./offsets.ts"
 
 /** A member of a classic group, as it joins. */
-export interface Joiner {
+export interface JoiningMember {
   readonly name: string
   readonly instance?: string | undefined
   readonly protocols: readonly string[]
@@ -12,12 +12,12 @@ export interface Joiner {
 }
 
 /** The first member of every classic group. It is always the same, so that the client can open groups ahead of time. */
-export const founder: Joiner = { name: "m1", protocols: ["range", "roundrobin"], note: "v0" }
+export const firstMember: JoiningMember = { name: "m1", protocols: ["range", "roundrobin"], note: "v0" }
 
-export const metadataOf = ({ note }: Joiner, protocol: string): string => `${protocol} ${note}`
+export const metadataOf = ({ note }: JoiningMember, protocol: string): string => `${protocol} ${note}`
 
 /** The responses to the members that joined together. Each list holds the different values among them. */
-export interface Round {
+export interface JoinRound {
   readonly generations?: readonly number[]
   /** Absent unless the members are in one generation. */
   readonly leaders?: readonly string[]
@@ -32,7 +32,7 @@ export interface Round {
 }
 
 /** A member of a group of KIP-848, and the partitions of the run's topic that it owns. */
-export interface Consumer {
+export interface ConsumerAssignment {
   readonly name: string
   readonly epoch: number
   readonly partitions: readonly number[]
@@ -45,26 +45,28 @@ interface InGroup {
 /** Requests of the members of classic groups, and about them. */
 export interface ClassicOperations {
   /** The `founder` joins a new group. */
-  readonly openGroup: { readonly request: InGroup; readonly answer: Round }
+  readonly openGroup: { readonly request: InGroup; readonly answer: JoinRound }
   /** A member joins. The others send heartbeats in their `generation`, and join when one is refused, as clients do. */
   readonly joinGroup: {
     readonly request: InGroup & {
-      readonly member: Joiner
-      readonly others: readonly Joiner[]
+      readonly member: JoiningMember
+      readonly others: readonly JoiningMember[]
       readonly generation: number
     }
-    readonly answer: Round
+    readonly answer: JoinRound
   }
   /** The members send their requests in this order. None waits for the response to an earlier one. */
   readonly syncGroup: {
     readonly request: InGroup & {
       readonly protocol: string
-      readonly members: readonly (Sender & { readonly assigns?: { readonly [member: string]: string } | undefined })[]
+      readonly members: readonly (RequestingMember & {
+        readonly assigns?: { readonly [member: string]: string } | undefined
+      })[]
     }
     readonly answer: { readonly assignments: { readonly [member: string]: string } }
   }
-  readonly heartbeat: { readonly request: InGroup & { readonly member: Sender }; readonly answer: object }
-  readonly leaveGroup: { readonly request: InGroup & { readonly member: Sender }; readonly answer: object }
+  readonly heartbeat: { readonly request: InGroup & { readonly member: RequestingMember }; readonly answer: object }
+  readonly leaveGroup: { readonly request: InGroup & { readonly member: RequestingMember }; readonly answer: object }
   readonly describeGroup: {
     readonly request: InGroup
     readonly answer: {
@@ -84,11 +86,11 @@ export interface ClassicOperations {
 export interface ConsumerOperations {
   /** One heartbeat of each consumer, in this order. Epoch 0 joins, and -1 leaves. The response says what each must own now. */
   readonly consumerHeartbeats: {
-    readonly request: InGroup & { readonly consumers: readonly Consumer[] }
-    readonly answer: { readonly consumers: readonly Consumer[] }
+    readonly request: InGroup & { readonly consumers: readonly ConsumerAssignment[] }
+    readonly answer: { readonly consumers: readonly ConsumerAssignment[] }
   }
   readonly describeConsumers: {
     readonly request: InGroup
-    readonly answer: { readonly consumers: readonly Consumer[] }
+    readonly answer: { readonly consumers: readonly ConsumerAssignment[] }
   }
 }

@@ -1,4 +1,4 @@
-import { askOf } from "../../core/exchange.ts"
+import { createAsk } from "../../core/exchange.ts"
 import type { ClassicOperations, ConsumerOperations } from "./groups.ts"
 import type { LogOperations } from "./logs.ts"
 import type { OffsetOperations } from "./offsets.ts"
@@ -6,7 +6,7 @@ import type { ProducerOperations } from "./producers.ts"
 import type { TopicOperations } from "./topics.ts"
 
 /** The requests that the model can send, with the fields of their responses. */
-export interface Operations
+export interface StrictKafkaOperations
   extends LogOperations,
     TopicOperations,
     ProducerOperations,
@@ -14,4 +14,4 @@ export interface Operations
     ClassicOperations,
     ConsumerOperations {}
 
-export const ask = askOf<Operations>()
+export const ask = createAsk<StrictKafkaOperations>()

@@ -1,4 +1,4 @@
-export interface KafkaRecord {
+export interface StrictRecord {
   readonly key: string | null
   /** The client sends "r1 (70000 bytes)" as that many bytes. */
   readonly value: string | null
@@ -7,7 +7,7 @@ export interface KafkaRecord {
   readonly time: number | null
 }
 
-export type Isolation = "read_uncommitted" | "read_committed"
+export type StrictIsolation = "read_uncommitted" | "read_committed"
 
 /** A request cannot be put into a version outside these. The client adds the limits that follow from its fields. */
 interface Versions {
@@ -15,12 +15,12 @@ interface Versions {
   readonly maxVersion?: number | undefined
 }
 
-export interface Batch {
+export interface StrictBatch {
   readonly partition: number
-  readonly records: readonly KafkaRecord[]
+  readonly records: readonly StrictRecord[]
 }
 
-export interface Produce extends Batch, Versions {
+export interface StrictProduceRequest extends StrictBatch, Versions {
   /** Brokers refuse "2". */
   readonly acks: "all" | "1" | "0" | "2"
   readonly compression?: "gzip" | "snappy" | "lz4" | "zstd" | undefined
@@ -35,13 +35,13 @@ export interface Produce extends Batch, Versions {
   readonly avoidsLeader?: boolean | undefined
 }
 
-export interface Position {
+export interface StrictFetchPosition {
   readonly partition: number
   readonly offset: number
 }
 
-export interface Fetch extends Position, Versions {
-  readonly isolation: Isolation
+export interface StrictFetchRequest extends StrictFetchPosition, Versions {
+  readonly isolation: StrictIsolation
   /** For the whole response, and for the partition. */
   readonly maxBytes?: number | undefined
   /** Milliseconds that the broker may wait for a record. */
@@ -51,17 +51,17 @@ export interface Fetch extends Position, Versions {
 }
 
 /** Offsets and values. */
-export type Read = readonly (readonly [offset: number, value: string | null])[]
+export type OffsetValuePairs = readonly (readonly [offset: number, value: string | null])[]
 
 /** What a consumer makes of a response. */
-export interface Fetched {
-  readonly records: Read
+export interface StrictFetchResponse {
+  readonly records: OffsetValuePairs
   /** The offset of its next fetch. */
   readonly next: number
   /** These three lists have an item for each record. Times are absent if the broker says that it has set them. */
-  readonly keys: readonly KafkaRecord["key"][]
-  readonly headers?: readonly KafkaRecord["headers"][]
-  readonly times?: readonly KafkaRecord["time"][]
+  readonly keys: readonly StrictRecord["key"][]
+  readonly headers?: readonly StrictRecord["headers"][]
+  readonly times?: readonly StrictRecord["time"][]
   readonly highWatermark: number
   readonly lastStableOffset?: number
   readonly logStart?: number
@@ -71,40 +71,40 @@ export interface Fetched {
 export interface LogOperations {
   /** With acks=0 the response has only `answered`. The client sends a request again while a coordinator is not ready. */
   readonly produce: {
-    readonly request: Produce
+    readonly request: StrictProduceRequest
     readonly answer: { readonly offset?: number; readonly answered?: boolean }
   }
   /** One request to each leader. The response has an offset or an error for each batch. */
   readonly produceToSeveral: {
-    readonly request: { readonly batches: readonly Batch[] }
+    readonly request: { readonly batches: readonly StrictBatch[] }
     readonly answer: { readonly results: readonly (number | string)[] }
   }
-  readonly fetch: { readonly request: Fetch; readonly answer: Fetched }
+  readonly fetch: { readonly request: StrictFetchRequest; readonly answer: StrictFetchResponse }
   /** One request to each leader. The response has records or an error for each position. */
   readonly fetchFromSeveral: {
-    readonly request: { readonly positions: readonly Position[] }
-    readonly answer: { readonly results: readonly (Read | string)[] }
+    readonly request: { readonly positions: readonly StrictFetchPosition[] }
+    readonly answer: { readonly results: readonly (OffsetValuePairs | string)[] }
   }
   /** Sends a fetch on a connection of its own, and leaves the response to `awaitFetch`. */
-  readonly startFetch: { readonly request: Fetch; readonly answer: object }
+  readonly startFetch: { readonly request: StrictFetchRequest; readonly answer: object }
   /** The response is empty if so much of the wait had passed that it tells nothing. */
   readonly awaitFetch: {
     readonly request: object
-    readonly answer: { readonly records?: Read; readonly waitedInFull?: boolean }
+    readonly answer: { readonly records?: OffsetValuePairs; readonly waitedInFull?: boolean }
   }
   /** Epoch 0 opens a session for one partition. Later epochs name no partition. */
   readonly fetchInSession: {
-    readonly request: Position & { readonly epoch: number; readonly wait: number }
-    readonly answer: { readonly hasSession: boolean; readonly records: Read }
+    readonly request: StrictFetchPosition & { readonly epoch: number; readonly wait: number }
+    readonly answer: { readonly hasSession: boolean; readonly records: OffsetValuePairs }
   }
   readonly offsets: {
     readonly request: {
       readonly partition: number
       readonly at: "earliest" | "latest" | "largest time" | number
-      readonly isolation: Isolation
+      readonly isolation: StrictIsolation
     }
     readonly answer: { readonly offset: number; readonly time?: number | null }
   }
   /** The offset -1 stands for the high watermark. */
-  readonly deleteRecords: { readonly request: Position; readonly answer: { readonly logStart: number } }
+  readonly deleteRecords: { readonly request: StrictFetchPosition; readonly answer: { readonly logStart: number } }
 }

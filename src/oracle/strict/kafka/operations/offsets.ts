@@ -1,5 +1,5 @@
 /** The position of a group in a partition of the run's topic. */
-export interface Committed {
+export interface StrictCommittedOffset {
   readonly partition: number
   readonly offset: number
   readonly metadata: string
@@ -8,7 +8,7 @@ export interface Committed {
 }
 
 /** A member of a group as it names itself. The client knows the id that belongs to each name. */
-export interface Sender {
+export interface RequestingMember {
   readonly name: string
   /** The generation of a classic group, or the member's epoch in a group of KIP-848. */
   readonly epoch: number
@@ -22,8 +22,8 @@ export interface OffsetOperations {
   readonly commitOffsets: {
     readonly request: {
       readonly group: string
-      readonly offsets: readonly Committed[]
-      readonly member?: Sender | undefined
+      readonly offsets: readonly StrictCommittedOffset[]
+      readonly member?: RequestingMember | undefined
       /** Sends it to a broker that is not the coordinator. */
       readonly isAstray?: boolean
     }

@@ -4,12 +4,12 @@ interface Other {
 }
 
 /** The run's topic, once every broker knows it and each leader serves. */
-export interface Served {
+export interface ReadyTopic {
   readonly partitions: number
   readonly topicId?: string
 }
 
-export interface Placement {
+export interface StrictPlacement {
   readonly leader: number
   readonly isr: readonly number[]
   readonly replicas: readonly number[]
@@ -18,7 +18,7 @@ export interface Placement {
 /** Requests about topics and brokers. A `broker` is a place in the list of all brokers. */
 export interface TopicOperations {
   /** A server without CreateTopics creates the topic when Metadata asks for it, and chooses the number of partitions. */
-  readonly createTopic: { readonly request: { readonly partitions: number }; readonly answer: Served }
+  readonly createTopic: { readonly request: { readonly partitions: number }; readonly answer: ReadyTopic }
   /** A request that must create nothing, so the client does not wait for a topic. */
   readonly tryTopic: {
     readonly request: Other & {
@@ -30,14 +30,14 @@ export interface TopicOperations {
   }
   /** After a success, the client waits until no broker knows the topic. */
   readonly deleteTopic: { readonly request: Other; readonly answer: object }
-  readonly addPartitions: { readonly request: { readonly total: number }; readonly answer: Served }
+  readonly addPartitions: { readonly request: { readonly total: number }; readonly answer: ReadyTopic }
   /** It creates no topic. */
   readonly metadata: {
     readonly request: Other & { readonly broker: number; readonly mayBeMissing?: boolean | undefined }
-    readonly answer: Served & {
+    readonly answer: ReadyTopic & {
       readonly missingBrokers: readonly number[]
       readonly leaders: readonly number[]
-      readonly placements: readonly Placement[]
+      readonly placements: readonly StrictPlacement[]
     }
   }
   /** `differing` names the APIs whose versions are not those that the broker gave when the client connected. */

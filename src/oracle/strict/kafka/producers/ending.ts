@@ -1,43 +1,50 @@
-import type { Answer, Expectation, Steps } from "../../core/exchange.ts"
-import { atLeast, type Pattern } from "../../core/pattern.ts"
-import type { Rule } from "../../core/rule.ts"
+import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
+import { atLeast, type ResponsePattern } from "../../core/pattern.ts"
+import type { StrictRule } from "../../core/rule.ts"
 import { ask } from "../operations/index.ts"
-import type { End, Identity } from "../operations/producers.ts"
-import type { State } from "../state.ts"
-import { freshIdentity, getsAnId } from "./identity.ts"
+import type { EndTxnKind, StrictProducerIdentity } from "../operations/producers.ts"
+import type { StrictKafkaState } from "../state.ts"
+import { expectProducerId, freshIdentity } from "./identity.ts"
 import { awaitOffset } from "./offsets.ts"
-import { refusal } from "./refusal.ts"
-import type { Session, TransactionalProducer } from "./state.ts"
+import { expectRejection } from "./refusal.ts"
+import type { ProducerEpochState, StrictTransactionalProducer } from "./state.ts"
 import { kip890Rules, transactionRules as rules } from "./transaction-rules.ts"
-import { awaitMarkers, hasKip890, produce, type Transactor } from "./writing.ts"
+import { awaitMarkers, hasKip890, produce, type TransactionalWriter } from "./writing.ts"
 
-const invalidState = (rule: Rule, ...others: readonly "PRODUCER_FENCED"[]): readonly Expectation<object>[] =>
-  refusal(rule, rules["misplaced-requests-have-an-invalid-state"], "INVALID_TXN_STATE", ...others)
+const invalidState = (rule: StrictRule, ...others: readonly "PRODUCER_FENCED"[]): readonly RuleExpectation<object>[] =>
+  expectRejection(rule, rules["misplaced-requests-have-an-invalid-state"], "INVALID_TXN_STATE", ...others)
 
 export function sendEnd(
-  { by }: Session,
-  end: End,
-  expect: readonly Expectation<Identity>[],
-): Steps<Answer<Partial<Identity>>> {
+  { by }: ProducerEpochState,
+  end: EndTxnKind,
+  expect: readonly RuleExpectation<StrictProducerIdentity>[],
+): ExchangeSteps<StrictResponse<Partial<StrictProducerIdentity>>> {
   const says = `${by.name} ${end}s with epoch ${by.epoch}`
   return ask("endTransaction", { by, end }, { says, expect, writes: true })
 }
 
 /** Kafka takes a new id when the epochs of the old one are used up. */
-function successors(state: State, { by }: Session): readonly Pattern<Identity>[] {
+function successors(
+  state: StrictKafkaState,
+  { by }: ProducerEpochState,
+): readonly ResponsePattern<StrictProducerIdentity>[] {
   return [{ producerId: by.producerId, epoch: atLeast(by.epoch + 1) }, freshIdentity(state)]
 }
 
-function become(state: State, producer: TransactionalProducer, answer: Partial<Identity>): void {
+function adoptIdentity(
+  state: StrictKafkaState,
+  producer: StrictTransactionalProducer,
+  response: Partial<StrictProducerIdentity>,
+): void {
   const { by } = producer.session
-  const { producerId = by.producerId, epoch = by.epoch } = answer
+  const { producerId = by.producerId, epoch = by.epoch } = response
   if (producerId === by.producerId && epoch === by.epoch) return
   state.producers.ids.add(producerId)
   producer.session = { by: { ...by, producerId, epoch }, sequences: new Map() }
 }
 
 /** The coordinator answers before it writes the markers, so this waits for them. */
-function* close(state: State, producer: TransactionalProducer, end: End): Steps {
+function* close(state: StrictKafkaState, producer: StrictTransactionalProducer, end: EndTxnKind): ExchangeSteps {
   const { open } = producer
   if (open === undefined) return
   producer.open = undefined
@@ -46,20 +53,27 @@ function* close(state: State, producer: TransactionalProducer, end: End): Steps 
   for (const group of open.groups) yield* awaitOffset(state, group, end)
 }
 
-function* finish({ state, producer }: Transactor, end: End, rule: Rule): Steps {
+function* finish({ state, producer }: TransactionalWriter, end: EndTxnKind, rule: StrictRule): ExchangeSteps {
   const { session } = producer
-  const raised: Expectation<Identity> = [kip890Rules["ends-raise-the-epoch"], ...successors(state, session)]
-  become(state, producer, yield* sendEnd(session, end, hasKip890(producer) ? [[rule, {}], raised] : [[rule, {}]]))
+  const raised: RuleExpectation<StrictProducerIdentity> = [
+    kip890Rules["ends-raise-the-epoch"],
+    ...successors(state, session),
+  ]
+  adoptIdentity(
+    state,
+    producer,
+    yield* sendEnd(session, end, hasKip890(producer) ? [[rule, {}], raised] : [[rule, {}]]),
+  )
   producer.ended = { session, end }
   yield* close(state, producer, end)
 }
 
-export function* endOpen(at: Transactor, end: End): Steps {
+export function* endOpen(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   if (at.producer.open !== undefined) yield* finish(at, end, rules["transactions-can-end"])
 }
 
 /** Writes and ends a transaction, and returns the session that it had. */
-export function* transact(at: Transactor, end: End): Steps<Session> {
+export function* transact(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps<ProducerEpochState> {
   yield* produce(at, 1)
   const { session } = at.producer
   yield* endOpen(at, end)
@@ -67,18 +81,18 @@ export function* transact(at: Transactor, end: End): Steps<Session> {
 }
 
 /** A client sends the same end again if the response was lost. */
-export function* repeatEnd(at: Transactor, end: End): Steps {
+export function* repeatEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const { producer } = at
   const ended = yield* transact(at, end)
   const { producerId, epoch } = producer.session.by
-  const same: Expectation<Identity> = hasKip890(producer)
+  const same: RuleExpectation<StrictProducerIdentity> = hasKip890(producer)
     ? [kip890Rules["repeated-ends-give-the-same-epoch"], { producerId, epoch }]
     : [rules["ends-can-be-repeated"], {}]
   yield* sendEnd(ended, end, [same])
   yield* awaitMarkers([at.partition], 0)
 }
 
-export function* reverseEnd(at: Transactor, end: End): Steps {
+export function* reverseEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const ended = yield* transact(at, end)
   // If an end has not raised the epoch, KIP-890 takes this for the end of a further transaction.
   if (hasKip890(at.producer) && ended === at.producer.session) return
@@ -87,7 +101,7 @@ export function* reverseEnd(at: Transactor, end: End): Steps {
   yield* sendEnd(ended, end === "commit" ? "abort" : "commit", invalidState(rules["outcomes-are-final"], ...others))
 }
 
-export function* endNothing(at: Transactor, end: End): Steps {
+export function* endNothing(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const { producer } = at
   yield* endOpen(at, "commit")
   // In the first protocol, an end after another one would be a copy of it, or its opposite.
@@ -97,19 +111,19 @@ export function* endNothing(at: Transactor, end: End): Steps {
 }
 
 /** Starts a new instance, which aborts the open transaction. */
-export function* replace({ state, producer }: Transactor): Steps {
+export function* replace({ state, producer }: TransactionalWriter): ExchangeSteps {
   const { session } = producer
   const { name } = session.by
-  const answer = yield* ask(
+  const response = yield* ask(
     "initProducer",
     { name },
     {
       says: `init the transactional producer ${name} again`,
-      expect: [getsAnId(session.by), [rules["new-instances-get-a-new-epoch"], ...successors(state, session)]],
+      expect: [expectProducerId(session.by), [rules["new-instances-get-a-new-epoch"], ...successors(state, session)]],
       writes: true,
     },
   )
-  become(state, producer, answer)
+  adoptIdentity(state, producer, response)
   producer.ended = undefined
   yield* close(state, producer, "abort")
 }

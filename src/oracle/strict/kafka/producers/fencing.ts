@@ -1,19 +1,23 @@
-import type { Expectation, Steps } from "../../core/exchange.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
 import { anyError } from "../../core/pattern.ts"
-import type { Rule } from "../../core/rule.ts"
-import type { End } from "../operations/producers.ts"
+import type { StrictRule } from "../../core/rule.ts"
+import type { EndTxnKind } from "../operations/producers.ts"
 import { replace, sendEnd, transact } from "./ending.ts"
 import { groupOf, sendAddGroup, sendOffset } from "./offsets.ts"
-import { type Errors, refusal } from "./refusal.ts"
-import type { Session, TransactionalProducer } from "./state.ts"
+import { type ErrorNames, expectRejection } from "./refusal.ts"
+import type { ProducerEpochState, StrictTransactionalProducer } from "./state.ts"
 import { kip890Rules, transactionRules as rules } from "./transaction-rules.ts"
-import { hasKip890, produce, sendAdd, sendBatch, type Transactor } from "./writing.ts"
+import { hasKip890, produce, sendAdd, sendBatch, type TransactionalWriter } from "./writing.ts"
 
 /** A request with an old epoch. `fenced` gives its expectations, from the errors that Kafka has for that request. */
-type Stale = (at: Transactor, old: Session, fenced: (...errors: Errors) => readonly Expectation<object>[]) => Steps
+type Stale = (
+  at: TransactionalWriter,
+  old: ProducerEpochState,
+  fenced: (...errors: ErrorNames) => readonly RuleExpectation<object>[],
+) => ExchangeSteps
 
 /** Old API versions have only the second one. */
-const ofCoordinators: Errors = ["PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"]
+const ofCoordinators: ErrorNames = ["PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"]
 
 export const staleWrite: Stale = (at, old, fenced) => sendBatch(at, old, 1, fenced("INVALID_PRODUCER_EPOCH"))
 
@@ -24,29 +28,31 @@ export const staleOffset: Stale = (at, old, fenced) =>
     ? sendOffset(old, groupOf(at), 0, fenced(...ofCoordinators))
     : sendAddGroup(old, groupOf(at), fenced(...ofCoordinators))
 
-export const staleEnd = (end: End): Stale =>
+export const staleEnd = (end: EndTxnKind): Stale =>
   function* (_at, old, fenced) {
     yield* sendEnd(old, end, fenced(...ofCoordinators))
   }
 
 /** Sends nothing if the server has given out the same epoch again. Another rule reports that. */
-function* sendStale(at: Transactor, old: Session, rule: Rule, stale: Stale): Steps {
+function* sendStale(at: TransactionalWriter, old: ProducerEpochState, rule: StrictRule, stale: Stale): ExchangeSteps {
   const { session } = at.producer
   if (session === old) return
   const others = session.by.producerId === old.by.producerId ? [] : ["INVALID_PRODUCER_ID_MAPPING"]
-  yield* stale(at, old, (...errors) => refusal(rule, rules["fenced-requests-name-the-epoch"], ...errors, ...others))
+  yield* stale(at, old, (...errors) =>
+    expectRejection(rule, rules["fenced-requests-name-the-epoch"], ...errors, ...others),
+  )
   if (hasKip890(at.producer) && at.producer.open === undefined) yield* findNoTransaction(at.producer)
 }
 
 /** Without an open transaction, the last end can still be sent again. If there is none, a commit fails. */
-function* findNoTransaction({ session, ended }: TransactionalProducer): Steps {
+function* findNoTransaction({ session, ended }: StrictTransactionalProducer): ExchangeSteps {
   const rule = kip890Rules["fenced-requests-begin-nothing"]
   if (ended === undefined) yield* sendEnd(session, "commit", [[rule, anyError("INVALID_TXN_STATE")]])
   else yield* sendEnd(ended.session, ended.end, [[rule, {}]])
 }
 
 /** Replaces an instance in the middle of a transaction, and returns the session that it had. */
-export function* interrupt(at: Transactor): Steps<Session> {
+export function* interrupt(at: TransactionalWriter): ExchangeSteps<ProducerEpochState> {
   yield* produce(at, 1)
   const { session } = at.producer
   yield* replace(at)
@@ -57,20 +63,20 @@ export function* interrupt(at: Transactor): Steps<Session> {
  * An instance is replaced, and continues. It has written to this partition, so even a server that
  * does not ask the coordinator knows of the new epoch from the marker.
  */
-export function* zombie(at: Transactor, stale: Stale, hasSuccessorBegun: boolean): Steps {
+export function* actAsZombie(at: TransactionalWriter, stale: Stale, hasSuccessorBegun: boolean): ExchangeSteps {
   const old = yield* interrupt(at)
   if (hasSuccessorBegun) yield* produce(at, 1)
   yield* sendStale(at, old, rules["old-instances-are-fenced"], stale)
 }
 
-export function* lateWrite(at: Transactor, end: End, hasNextBegun: boolean): Steps {
+export function* sendLateWrite(at: TransactionalWriter, end: EndTxnKind, hasNextBegun: boolean): ExchangeSteps {
   const old = yield* transact(at, end)
   if (hasNextBegun) yield* produce(at, 1)
   yield* sendStale(at, old, kip890Rules["late-writes-are-fenced"], staleWrite)
 }
 
 /** In the first protocol, this would end the next transaction (KAFKA-17754). */
-export function* lateEnd(at: Transactor, end: End): Steps {
+export function* sendLateEnd(at: TransactionalWriter, end: EndTxnKind): ExchangeSteps {
   const old = yield* transact(at, end)
   yield* produce(at, 1)
   yield* sendStale(at, old, kip890Rules["late-ends-are-fenced"], staleEnd(end))

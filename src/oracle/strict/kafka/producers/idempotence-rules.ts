@@ -1,9 +1,9 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 
 const sequences = "Kafka's ProducerAppendInfo.checkSequence"
 const duplicates = "Kafka's UnifiedLog.analyzeAndValidateProducerState"
 
-export const idempotenceRules = named({
+export const idempotenceRules = defineRules({
   "producers-get-an-id": guarantee(
     "InitProducerId gives a producer an id and an epoch",
     "Kafka's TransactionCoordinator.handleInitProducerId",

@@ -1,11 +1,11 @@
-import type { Expectation, Steps } from "../../core/exchange.ts"
-import { Matcher, type Pattern } from "../../core/pattern.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../core/exchange.ts"
+import { FieldMatcher, type ResponsePattern } from "../../core/pattern.ts"
 import { ask } from "../operations/index.ts"
-import type { End } from "../operations/producers.ts"
-import type { State } from "../state.ts"
-import type { Group, Session } from "./state.ts"
+import type { EndTxnKind } from "../operations/producers.ts"
+import type { StrictKafkaState } from "../state.ts"
+import type { ProducerEpochState, TransactionalOffsetGroup } from "./state.ts"
 import { kip890Rules, transactionRules as rules } from "./transaction-rules.ts"
-import { accepted, hasKip890, opened, type Transactor } from "./writing.ts"
+import { accepted, ensureTransaction, hasKip890, type TransactionalWriter } from "./writing.ts"
 
 type Fetched = { readonly offsets: readonly number[] }
 
@@ -13,33 +13,37 @@ const unstable = "UNSTABLE_OFFSET_COMMIT"
 const noGroup = "GROUP_ID_NOT_FOUND"
 
 /** OffsetFetch v7 brought `requireStable`. */
-const hasStableReads = ({ offer }: State): boolean => (offer.versions.OffsetFetch?.[1] ?? 0) >= 7
+const hasStableReads = ({ offer }: StrictKafkaState): boolean => (offer.versions.OffsetFetch?.[1] ?? 0) >= 7
 
-export function groupOf({ state, partition }: Transactor): Group {
+export function groupOf({ state, partition }: TransactionalWriter): TransactionalOffsetGroup {
   const { groups } = state.producers
   const group = groups.get(partition) ?? { name: `x${groups.size + 1}`, partition: partition.index, committed: -1 }
   groups.set(partition, group)
   return group
 }
 
-export function* sendAddGroup({ by }: Session, { name }: Group, expect: readonly Expectation<object>[]): Steps {
+export function* sendAddGroup(
+  { by }: ProducerEpochState,
+  { name }: TransactionalOffsetGroup,
+  expect: readonly RuleExpectation<object>[],
+): ExchangeSteps {
   const says = `${by.name} adds group ${name} to its transaction with epoch ${by.epoch}`
   yield* ask("addGroup", { by, group: name }, { says, expect, writes: true })
 }
 
 export function* sendOffset(
-  { by }: Session,
-  group: Group,
+  { by }: ProducerEpochState,
+  group: TransactionalOffsetGroup,
   offset: number,
-  expect: readonly Expectation<object>[],
-): Steps {
+  expect: readonly RuleExpectation<object>[],
+): ExchangeSteps {
   const { name, partition } = group
   const says = `${by.name} sends offset ${offset} of partition ${partition} for group ${name} with epoch ${by.epoch}`
   yield* ask("sendOffset", { by, group: name, partition, offset }, { says, expect, writes: true })
 }
 
 /** Moves the group's offset on inside a transaction, and reads it before the end. */
-export function* advanceOffset(at: Transactor, step: number): Steps {
+export function* advanceOffset(at: TransactionalWriter, step: number): ExchangeSteps {
   const { state, producer } = at
   const group = groupOf(at)
   const isAdded = producer.open?.groups.has(group) === true
@@ -47,40 +51,40 @@ export function* advanceOffset(at: Transactor, step: number): Steps {
   if (!isAdded && group.pending !== undefined) return
   if (!isAdded && !hasKip890(producer)) {
     yield* sendAddGroup(producer.session, group, [accepted])
-    opened(producer)
+    ensureTransaction(producer)
   }
   const joins = !isAdded && hasKip890(producer)
   const offset = (group.pending ?? group.committed) + step
   yield* sendOffset(producer.session, group, offset, [
     joins ? [kip890Rules["offsets-join-the-transaction"], {}] : accepted,
   ])
-  opened(producer).groups.add(group)
+  ensureTransaction(producer).groups.add(group)
   group.pending = offset
   yield* read(group, false, [[rules["uncommitted-offsets-stay-hidden"], ...unchanged(group), { error: unstable }]])
   if (hasStableReads(state)) yield* read(group, true, [[rules["pending-offsets-are-unstable"], { error: unstable }]])
 }
 
 /** Waits until the marker has reached the group. */
-export function* awaitOffset(state: State, group: Group, end: End): Steps {
+export function* awaitOffset(state: StrictKafkaState, group: TransactionalOffsetGroup, end: EndTxnKind): ExchangeSteps {
   if (end === "commit") group.committed = group.pending ?? group.committed
   group.pending = undefined
   const rule = rules[end === "commit" ? "offsets-commit-with-their-transaction" : "uncommitted-offsets-stay-hidden"]
-  const shown: Expectation<Fetched> = [rule, ...unchanged(group)]
-  const otherError = new Matcher("another error", noGroup, (error) => error !== unstable)
-  const settled: Expectation<Fetched> = [rules["pending-offsets-are-unstable"], {}, { error: otherError }]
+  const shown: RuleExpectation<Fetched> = [rule, ...unchanged(group)]
+  const otherError = new FieldMatcher("another error", noGroup, (error) => error !== unstable)
+  const settled: RuleExpectation<Fetched> = [rules["pending-offsets-are-unstable"], {}, { error: otherError }]
   yield* read(group, hasStableReads(state), hasStableReads(state) ? [settled, shown] : [shown])
 }
 
 /** Some servers have an error for a group without offsets. The feature of committed offsets reports that. */
-function unchanged({ committed }: Group): readonly Pattern<Fetched>[] {
+function unchanged({ committed }: TransactionalOffsetGroup): readonly ResponsePattern<Fetched>[] {
   return [{ offsets: [committed] }, ...(committed === -1 ? [{ error: noGroup }] : [])]
 }
 
 function* read(
-  { name, partition, pending }: Group,
+  { name, partition, pending }: TransactionalOffsetGroup,
   requireStable: boolean,
-  expect: readonly Expectation<Fetched>[],
-): Steps {
+  expect: readonly RuleExpectation<Fetched>[],
+): ExchangeSteps {
   const says = `fetch the offset of partition ${partition} for group ${name}${requireStable ? " with requireStable" : ""}`
   const request = { group: name, partitions: [partition], requireStable }
   // After the end of a transaction, its marker may still be on its way.

@@ -1,54 +1,54 @@
-import type { Answer, Expectation, Steps } from "../../core/exchange.ts"
-import type { Rule } from "../../core/rule.ts"
-import { appended, batchText } from "../logs/writing.ts"
+import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../core/exchange.ts"
+import type { StrictRule } from "../../core/rule.ts"
+import { describeBatch, expectAppended } from "../logs/writing.ts"
 import { ask } from "../operations/index.ts"
-import type { KafkaRecord } from "../operations/logs.ts"
+import type { StrictRecord } from "../operations/logs.ts"
 import type { NumberedBatch } from "../operations/producers.ts"
-import { append, newRecords, type Partition, type State } from "../state.ts"
+import { append, newRecords, type StrictKafkaState, type StrictPartition } from "../state.ts"
 import { idempotenceRules as rules } from "./idempotence-rules.ts"
-import type { IdempotentProducer, WrittenBatch } from "./state.ts"
+import type { StrictIdempotentProducer, WrittenBatch } from "./state.ts"
 
 /** An idempotent producer at a partition. */
-export interface Writer {
-  readonly state: State
-  readonly producer: IdempotentProducer
-  readonly partition: Partition
+export interface IdempotentWriter {
+  readonly state: StrictKafkaState
+  readonly producer: StrictIdempotentProducer
+  readonly partition: StrictPartition
 }
 
-export interface Numbers {
+export interface EpochAndSequence {
   readonly epoch: number
   readonly sequence: number
 }
 
-export type Written = Expectation<{ readonly offset: number }>
+export type OffsetExpectation = RuleExpectation<{ readonly offset: number }>
 
-export const numberedText = (batch: NumberedBatch, epoch: number): string =>
-  `${batchText(batch)} with epoch ${epoch}, sequence ${batch.sequence}`
+export const describeNumberedBatch = (batch: NumberedBatch, epoch: number): string =>
+  `${describeBatch(batch)} with epoch ${epoch}, sequence ${batch.sequence}`
 
 /** The numbers of the next batch in the producer's epoch. */
-export function nextNumbers(writer: Writer): Numbers {
+export function nextNumbers(writer: IdempotentWriter): EpochAndSequence {
   const last = batchesOf(writer).at(-1)
   return { epoch: writer.producer.epoch, sequence: last === undefined ? 0 : last.sequence + last.records.length }
 }
 
 /** The batches that the partition has in the producer's epoch. */
-export function batchesOf({ producer, partition }: Writer): readonly WrittenBatch[] {
+export function batchesOf({ producer, partition }: IdempotentWriter): readonly WrittenBatch[] {
   return producer.written.get(partition)?.filter(({ epoch }) => epoch === producer.epoch) ?? []
 }
 
 /** Sends a batch once. `remark` ends the words of the request. */
 export function send(
-  { producer: { name, producerId: id }, partition: { index: partition } }: Writer,
-  { records, epoch, sequence }: Numbers & { readonly records: readonly KafkaRecord[] },
-  expect: readonly Written[],
+  { producer: { name, producerId: id }, partition: { index: partition } }: IdempotentWriter,
+  { records, epoch, sequence }: EpochAndSequence & { readonly records: readonly StrictRecord[] },
+  expect: readonly OffsetExpectation[],
   { remark = "", isCut = false } = {},
-): Steps<Answer<{ readonly offset?: number }>> {
-  const says = `${name} produces ${numberedText({ partition, records, sequence }, epoch)}${remark}`
+): ExchangeSteps<StrictResponse<{ readonly offset?: number }>> {
+  const says = `${name} produces ${describeNumberedBatch({ partition, records, sequence }, epoch)}${remark}`
   const request = { partition, records, acks: "all", producer: { id, epoch, sequence }, isCut } as const
   return ask("produce", request, { says, expect, writes: true })
 }
 
-export function remember({ producer, partition }: Writer, batch: WrittenBatch): void {
+export function remember({ producer, partition }: IdempotentWriter, batch: WrittenBatch): void {
   const { epoch, offset, records } = batch
   append(partition, offset, records)
   producer.written.set(partition, [...(producer.written.get(partition) ?? []), batch])
@@ -56,20 +56,29 @@ export function remember({ producer, partition }: Writer, batch: WrittenBatch): 
 }
 
 /** Sends new records, and follows the response. */
-export function* sendNew(writer: Writer, numbers: Numbers, count: number, expect: readonly Written[]): Steps {
+export function* sendNew(
+  writer: IdempotentWriter,
+  numbers: EpochAndSequence,
+  count: number,
+  expect: readonly OffsetExpectation[],
+): ExchangeSteps {
   const batch = { ...numbers, records: newRecords(writer.state, count) }
   const { offset } = yield* send(writer, batch, expect)
   if (offset !== undefined) remember(writer, { ...batch, offset })
 }
 
 /** Sends a batch that must be written, by this rule. */
-export const write = (writer: Writer, numbers: Numbers, count: number, rule: Rule): Steps =>
-  sendNew(writer, numbers, count, [[rule, {}], ...appended(writer.partition)])
+export const write = (
+  writer: IdempotentWriter,
+  numbers: EpochAndSequence,
+  count: number,
+  rule: StrictRule,
+): ExchangeSteps => sendNew(writer, numbers, count, [[rule, {}], ...expectAppended(writer.partition)])
 
-export const writeNext = (writer: Writer, count: number): Steps =>
+export const writeNext = (writer: IdempotentWriter, count: number): ExchangeSteps =>
   write(writer, nextNumbers(writer), count, ruleOfNext(writer))
 
-function ruleOfNext(writer: Writer): Rule {
+function ruleOfNext(writer: IdempotentWriter): StrictRule {
   const { producer, partition } = writer
   const last = batchesOf(writer).at(-1)
   if (last !== undefined) {
@@ -82,6 +91,6 @@ function ruleOfNext(writer: Writer): Rule {
 }
 
 /** Writes until the partition has `count` batches in the producer's epoch. */
-export function* fill(writer: Writer, count: number): Steps {
+export function* fill(writer: IdempotentWriter, count: number): ExchangeSteps {
   for (let left = count - batchesOf(writer).length; left > 0; left -= 1) yield* writeNext(writer, 1)
 }

@@ -1,59 +1,59 @@
-import type { KafkaRecord } from "../operations/logs.ts"
-import type { End, Instance } from "../operations/producers.ts"
-import type { Partition, Transaction } from "../state.ts"
+import type { StrictRecord } from "../operations/logs.ts"
+import type { EndTxnKind, StrictProducerInstance } from "../operations/producers.ts"
+import type { StrictPartition, StrictTransaction } from "../state.ts"
 
 export interface WrittenBatch {
-  readonly records: readonly KafkaRecord[]
+  readonly records: readonly StrictRecord[]
   readonly epoch: number
   readonly sequence: number
   readonly offset: number
 }
 
-export interface IdempotentProducer {
+export interface StrictIdempotentProducer {
   readonly name: string
   readonly producerId: string
   readonly firstEpoch: number
   /** The producer raises it by itself (KIP-360). */
   epoch: number
-  readonly written: Map<Partition, readonly WrittenBatch[]>
+  readonly written: Map<StrictPartition, readonly WrittenBatch[]>
 }
 
 /** A group that has offsets for one partition only, and only from transactions. */
-export interface Group {
+export interface TransactionalOffsetGroup {
   readonly name: string
   readonly partition: number
   committed: number
   pending?: number | undefined
 }
 
-export interface OpenTransaction extends Transaction {
-  readonly partitions: Set<Partition>
-  readonly groups: Set<Group>
+export interface StrictOpenTransaction extends StrictTransaction {
+  readonly partitions: Set<StrictPartition>
+  readonly groups: Set<TransactionalOffsetGroup>
 }
 
 /** What a transactional producer has sent in one epoch. */
-export interface Session {
-  readonly by: Instance
-  readonly sequences: Map<Partition, number>
+export interface ProducerEpochState {
+  readonly by: StrictProducerInstance
+  readonly sequences: Map<StrictPartition, number>
 }
 
-export interface TransactionalProducer {
-  session: Session
-  open?: OpenTransaction | undefined
+export interface StrictTransactionalProducer {
+  session: ProducerEpochState
+  open?: StrictOpenTransaction | undefined
   /** The last transaction that this instance has ended. */
-  ended?: { readonly session: Session; readonly end: End } | undefined
+  ended?: { readonly session: ProducerEpochState; readonly end: EndTxnKind } | undefined
 }
 
-/** A topic that is made again has new `Partition` objects, so the maps by partition forget the old topic. */
-export interface Producers {
+/** A topic that is made again has new `StrictPartition` objects, so the maps by partition forget the old topic. */
+export interface StrictProducers {
   /** All ids that the server has given out in this run. */
   readonly ids: Set<string>
-  readonly idempotent: Map<string, IdempotentProducer>
-  readonly transactional: Map<string, TransactionalProducer>
-  readonly groups: Map<Partition, Group>
+  readonly idempotent: Map<string, StrictIdempotentProducer>
+  readonly transactional: Map<string, StrictTransactionalProducer>
+  readonly groups: Map<StrictPartition, TransactionalOffsetGroup>
 }
 
-export const newProducers = (): Producers => ({
+export const newProducers = (): StrictProducers => ({
   ids: new Set(),
   idempotent: new Map(),
   transactional: new Map(),
@@ -61,5 +61,5 @@ export const newProducers = (): Producers => ({
 })
 
 /** A transaction may be open without a record. */
-export const hasOpenTransaction = ({ transactional }: Producers): boolean =>
+export const hasOpenTransaction = ({ transactional }: StrictProducers): boolean =>
   [...transactional.values()].some(({ open }) => open !== undefined)

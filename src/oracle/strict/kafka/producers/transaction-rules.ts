@@ -1,11 +1,11 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 
 const init = "Kafka's TransactionCoordinator.handleInitProducerId"
 const ending = "Kafka's TransactionCoordinator.endTransaction"
 const adding = "Kafka's TransactionCoordinator.handleAddPartitionsToTransaction"
 
 /** The rules of the first protocol, and those that both protocols share. */
-export const transactionRules = named({
+export const transactionRules = defineRules({
   "transactions-accept-writes": guarantee(
     "A producer can add partitions and groups to its transaction, and then send records and offsets",
     adding,
@@ -60,7 +60,7 @@ export const transactionRules = named({
 })
 
 /** The rules that only the protocol of KIP-890 has. */
-export const kip890Rules = named({
+export const kip890Rules = defineRules({
   "writes-join-the-transaction": guarantee(
     "From Produce v12 on, a write adds its partition to the transaction",
     "Kafka's ReplicaManager.maybeSendPartitionsToTransactionCoordinator",

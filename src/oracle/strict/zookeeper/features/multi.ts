@@ -1,11 +1,11 @@
-import { type Command, type Feature, oneOf } from "../../core/feature.ts"
-import { anyPlace, childOf, livePath, partAt, pathFor, somePath, withVersion } from "../choices.ts"
-import type { Part } from "../operations.ts"
-import { planOf } from "../plan.ts"
+import { oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"
+import { anyPlace, childOf, createPart, pickAnyPath, pickExistingPath, pickValidPath, withVersion } from "../choices.ts"
+import type { StrictWritePart } from "../operations.ts"
+import { planWrites } from "../plan.ts"
 import { verify } from "../reads.ts"
 import { multiRules } from "../rules/multi.ts"
 import { inSession } from "../sessions.ts"
-import { type Offer, type Session, type State, treeOf } from "../state.ts"
+import { type StrictSession, type StrictZooKeeperState, treeOf, type ZooKeeperCapabilities } from "../state.ts"
 import { write } from "../writes.ts"
 import { basics } from "./nodes.ts"
 
@@ -17,30 +17,36 @@ const anyKind = oneOf<Kind>("none", ...kinds, "create", "set")
 
 /** A part that succeeds after the earlier ones, if it can. It never names a new sequential node, whose number is unknown. */
 function nextPart(
-  state: State,
-  session: Session,
-  earlier: readonly Part[],
+  state: StrictZooKeeperState,
+  session: StrictSession,
+  earlier: readonly StrictWritePart[],
   kind: Kind,
   place: number,
-): readonly Part[] {
-  const { tree } = planOf(
+): readonly StrictWritePart[] {
+  const { tree } = planWrites(
     state,
     session,
     earlier.filter(({ sequential }) => !sequential),
   )
   if (kind === "none") return []
   if (kind === "sequential")
-    return [{ ...partAt(state, "create", childOf(livePath(tree, place), "s-")), sequential: true }]
-  if (kind === "ephemeral") return [{ ...partAt(state, "create", pathFor(tree, "create", place)), ephemeral: true }]
-  const part = partAt(state, kind, pathFor(tree, kind, place))
+    return [{ ...createPart(state, "create", childOf(pickExistingPath(tree, place), "s-")), sequential: true }]
+  if (kind === "ephemeral")
+    return [{ ...createPart(state, "create", pickValidPath(tree, "create", place)), ephemeral: true }]
+  const part = createPart(state, kind, pickValidPath(tree, kind, place))
   return [kind === "check" ? withVersion(tree, part, 0) : part]
 }
 
 /** Sends a multi with up to three parts, and reads one of its nodes. `middle` makes the second part. */
-function multiOf(
+function multiCommand(
   weight: number,
-  middle: (state: State, session: Session, earlier: readonly Part[], place: number) => readonly Part[],
-): Command<State> {
+  middle: (
+    state: StrictZooKeeperState,
+    session: StrictSession,
+    earlier: readonly StrictWritePart[],
+    place: number,
+  ) => readonly StrictWritePart[],
+): StrictCommand<StrictZooKeeperState> {
   const takes = { first: anyKind, last: anyKind, firstPlace: anyPlace, middlePlace: anyPlace, lastPlace: anyPlace }
   return inSession(weight, takes, function* (state, session, given) {
     const operations = [...nextPart(state, session, [], given.first, given.firstPlace)]
@@ -53,20 +59,25 @@ function multiOf(
   })
 }
 
-const blind = (f: Part["f"]): Command<State> => multiOf(1, (state, _, __, place) => [partAt(state, f, somePath(place))])
+const blind = (f: StrictWritePart["f"]): StrictCommand<StrictZooKeeperState> =>
+  multiCommand(1, (state, _, __, place) => [createPart(state, f, pickAnyPath(place))])
 
-export const multi: Feature<State, Offer> = {
+export const multi: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = {
   name: "multi",
   rules: multiRules,
   commands: {
-    multiWithCreate: multiOf(3, (state, session, earlier, place) => nextPart(state, session, earlier, "create", place)),
-    multiWithSet: multiOf(3, (state, session, earlier, place) => nextPart(state, session, earlier, "set", place)),
+    multiWithCreate: multiCommand(3, (state, session, earlier, place) =>
+      nextPart(state, session, earlier, "create", place),
+    ),
+    multiWithSet: multiCommand(3, (state, session, earlier, place) => nextPart(state, session, earlier, "set", place)),
     multiWithCreateAnywhere: blind("create"),
     multiWithSetAnywhere: blind("set"),
     multiWithDeleteAnywhere: blind("delete"),
-    multiWithCheckAnywhere: multiOf(2, (_, __, ___, place) => [{ f: "check", path: somePath(place), version: 0 }]),
-    multiWithWrongCheck: multiOf(1, (state, _, __, place) => [
-      withVersion(treeOf(state), { f: "check", path: livePath(treeOf(state), place) }, 1),
+    multiWithCheckAnywhere: multiCommand(2, (_, __, ___, place) => [
+      { f: "check", path: pickAnyPath(place), version: 0 },
+    ]),
+    multiWithWrongCheck: multiCommand(1, (state, _, __, place) => [
+      withVersion(treeOf(state), { f: "check", path: pickExistingPath(treeOf(state), place) }, 1),
     ]),
   },
   uses: basics,

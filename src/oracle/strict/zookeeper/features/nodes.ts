@@ -1,35 +1,44 @@
-import { type Command, type Feature, oneOf } from "../../core/feature.ts"
+import { oneOf, type StrictCommand, type StrictFeature } from "../../core/feature.ts"
 import { anyError } from "../../core/pattern.ts"
-import { anyPlace, anyRead, livePath, partAt, pathFor, rarely, somePath, withVersion } from "../choices.ts"
-import { ask, operationText, type Part } from "../operations.ts"
+import {
+  anyPlace,
+  anyRead,
+  createPart,
+  pickAnyPath,
+  pickExistingPath,
+  pickValidPath,
+  rarely,
+  withVersion,
+} from "../choices.ts"
+import { ask, describeOperation, type StrictWritePart } from "../operations.ts"
 import { read, verify } from "../reads.ts"
 import { nodeRules } from "../rules/nodes.ts"
 import { create2Rules, statRules } from "../rules/stat.ts"
-import { inSession, sessionOf } from "../sessions.ts"
-import { by, newValue, type Offer, type State, treeOf } from "../state.ts"
+import { ensureSession, inSession } from "../sessions.ts"
+import { describeInSession, newValue, type StrictZooKeeperState, treeOf, type ZooKeeperCapabilities } from "../state.ts"
 import { write } from "../writes.ts"
 
-const validWrite = (weight: number, f: Part["f"]): Command<State> =>
+const validWrite = (weight: number, f: StrictWritePart["f"]): StrictCommand<StrictZooKeeperState> =>
   inSession(weight, { place: anyPlace }, (state, session, { place }) =>
-    write(state, session, partAt(state, f, pathFor(treeOf(state), f, place))),
+    write(state, session, createPart(state, f, pickValidPath(treeOf(state), f, place))),
   )
 
 /** Mostly refused. */
-const blindWrite = (f: Part["f"]): Command<State> =>
+const blindWrite = (f: StrictWritePart["f"]): StrictCommand<StrictZooKeeperState> =>
   inSession(2, { place: anyPlace }, (state, session, { place }) =>
-    write(state, session, partAt(state, f, somePath(place))),
+    write(state, session, createPart(state, f, pickAnyPath(place))),
   )
 
-const writeAndGet = (dataFrom: (value: string) => string | null): Command<State> =>
+const writeAndGet = (dataFrom: (value: string) => string | null): StrictCommand<StrictZooKeeperState> =>
   inSession(1, { f: oneOf("create", "set"), place: anyPlace }, function* (state, session, { f, place }) {
-    const path = pathFor(treeOf(state), f, place)
+    const path = pickValidPath(treeOf(state), f, place)
     yield* write(state, session, { f, path, value: dataFrom(newValue(state)) })
     yield* read(state, session, { f: "get", path })
   })
 
 const badPaths = { dot: "/.", empty: "//c", control: "/c\u0001" }
 
-export const nodes: Feature<State, Offer> = {
+export const nodes: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = {
   name: "nodes",
   rules: nodeRules,
   commands: {
@@ -40,13 +49,13 @@ export const nodes: Feature<State, Offer> = {
     setAnywhere: blindWrite("set"),
     deleteAnywhere: blindWrite("delete"),
     read: inSession(6, { f: anyRead, place: anyPlace, isBlind: rarely }, (state, session, { f, place, isBlind }) =>
-      read(state, session, { f, path: isBlind ? somePath(place) : livePath(treeOf(state), place) }),
+      read(state, session, { f, path: isBlind ? pickAnyPath(place) : pickExistingPath(treeOf(state), place) }),
     ),
     setAndSyncElsewhere: inSession(1, { place: anyPlace }, function* (state, session, { client, place }) {
-      const other = yield* sessionOf(state, (client + 1) % 3)
-      const path = livePath(treeOf(state), place)
+      const other = yield* ensureSession(state, (client + 1) % 3)
+      const path = pickExistingPath(treeOf(state), place)
       yield* read(state, other, { f: "get", path })
-      yield* write(state, session, partAt(state, "set", path))
+      yield* write(state, session, createPart(state, "set", path))
       yield* verify(state, other, path, nodeRules["sync-catches-up"])
     }),
     writeEmptyData: writeAndGet(() => ""),
@@ -54,11 +63,11 @@ export const nodes: Feature<State, Offer> = {
     writeOddBytes: writeAndGet((value) => `${value}\u0000é`),
     writeLargeData: writeAndGet((value) => value.padEnd(100_000, ".")),
     createBadPath: inSession(1, { flaw: oneOf("dot", "empty", "control") }, function* (state, session, { flaw }) {
-      const operation = partAt(state, "create", badPaths[flaw])
+      const operation = createPart(state, "create", badPaths[flaw])
       const expect = [
         [nodeRules["bad-paths-are-refused"], anyError(flaw === "empty" ? "NoNode" : "BadArguments")],
       ] as const
-      const says = by(session, operationText(operation))
+      const says = describeInSession(session, describeOperation(operation))
       yield* ask("create", { session: session.number, operation }, { says, expect, writes: true })
     }),
   },
@@ -67,17 +76,17 @@ export const nodes: Feature<State, Offer> = {
 /** The commands that give the other features something to work on. */
 export const basics = ["create", "set", "delete", "read"]
 
-const versionedWrite = (weight: number, offsets: readonly number[]): Command<State> =>
+const versionedWrite = (weight: number, offsets: readonly number[]): StrictCommand<StrictZooKeeperState> =>
   inSession(
     weight,
     { f: oneOf("set", "delete"), place: anyPlace, offset: oneOf(...offsets) },
     (state, session, { f, place, offset }) => {
       const tree = treeOf(state)
-      return write(state, session, withVersion(tree, partAt(state, f, pathFor(tree, f, place)), offset))
+      return write(state, session, withVersion(tree, createPart(state, f, pickValidPath(tree, f, place)), offset))
     },
   )
 
-export const stat: Feature<State, Offer> = {
+export const stat: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = {
   name: "stat",
   rules: statRules,
   commands: { writeAtVersion: versionedWrite(3, [0]), writeAtWrongVersion: versionedWrite(2, [1, -1]) },
@@ -85,7 +94,7 @@ export const stat: Feature<State, Offer> = {
 }
 
 /** The `age` of a call chooses between create and create2. */
-export const create2: Feature<State, Offer> = {
+export const create2: StrictFeature<StrictZooKeeperState, ZooKeeperCapabilities> = {
   name: "create2",
   rules: create2Rules,
   commands: {},

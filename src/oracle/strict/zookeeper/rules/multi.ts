@@ -1,11 +1,11 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { prepareWrite } from "./sources.ts"
 
 const manual = "ZooKeeper's Java API, ZooKeeper.multi"
 
 const source = "ZooKeeper's PrepRequestProcessor, case OpCode.multi"
 
-export const multiRules = named({
+export const multiRules = defineRules({
   "valid-multis-succeed": guarantee("A multi succeeds if each of its operations does", manual),
   "later-parts-see-earlier-ones": guarantee("Each operation of a multi sees the result of the earlier ones", source),
   "multi-fails-with-any-part": guarantee("A multi fails if one of its writes fails", manual),

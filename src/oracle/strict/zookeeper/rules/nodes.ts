@@ -1,7 +1,7 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { guide, prepareCreate, prepareWrite } from "./sources.ts"
 
-export const nodeRules = named({
+export const nodeRules = defineRules({
   "valid-writes-succeed": guarantee("A write succeeds if its nodes and versions are as it requires", prepareWrite),
   "create-returns-its-path": guarantee(
     "The response to a create has the path of the new node",
@@ -45,7 +45,7 @@ export const nodeRules = named({
   ),
 })
 
-export const ephemeralRules = named({
+export const ephemeralRules = defineRules({
   "ephemerals-name-their-owner": guarantee(
     "The ephemeralOwner of an ephemeral node is its session, and that of any other node is 0",
     guide("Stat Structure"),
@@ -61,7 +61,7 @@ export const ephemeralRules = named({
   ),
 })
 
-export const sequenceRules = named({
+export const sequenceRules = defineRules({
   "sequence-numbers-rise": guarantee(
     "The name of a sequential node ends in ten digits, above all earlier numbers of its parent",
     guide("Sequence Nodes"),

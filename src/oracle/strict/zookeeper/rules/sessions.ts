@@ -1,7 +1,7 @@
-import { guarantee, named } from "../../core/rule.ts"
+import { defineRules, guarantee } from "../../core/rule.ts"
 import { guide } from "./sources.ts"
 
-export const sessionRules = named({
+export const sessionRules = defineRules({
   "sessions-resume": guarantee(
     "With its id and password, a session resumes over a new connection to any server",
     guide("Sessions"),

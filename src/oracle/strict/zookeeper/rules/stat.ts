@@ -1,11 +1,11 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { guide, prepareWrite } from "./sources.ts"
 
 const stat = guide("Stat Structure")
 
 const answering = "ZooKeeper's FinalRequestProcessor.processRequest"
 
-export const statRules = named({
+export const statRules = defineRules({
   "version-counts-sets": guarantee("The version of a node is the number of sets since its create", stat),
   "wrong-versions-are-refused": guarantee(
     "A set or a delete with another version than that of the node is rejected",
@@ -45,6 +45,6 @@ export const statRules = named({
   ),
 })
 
-export const create2Rules = named({
+export const create2Rules = defineRules({
   "create2-returns-the-stat": convention("The response to a create2 has the stat of the new node", answering),
 })

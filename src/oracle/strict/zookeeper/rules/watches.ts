@@ -1,4 +1,4 @@
-import { convention, guarantee, named } from "../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../core/rule.ts"
 import { guide } from "./sources.ts"
 
 const semantics = guide("Semantics of Watches")
@@ -7,7 +7,7 @@ const guarantees = guide("What ZooKeeper Guarantees about Watches")
 
 const persistent = guide("Persistent, Recursive Watches")
 
-export const watchRules = named({
+export const watchRules = defineRules({
   "data-watches-fire": guarantee("A watch on a node fires when the node is set or deleted", semantics),
   "exists-watches-fire": guarantee("A watch on a missing node fires when the node is created", semantics),
   "child-watches-fire": guarantee(
@@ -31,7 +31,7 @@ export const watchRules = named({
   "watches-fire-once": convention("A watch fires once, and a session without a watch gets no event", guide("Watches")),
 })
 
-export const persistentWatchRules = named({
+export const persistentWatchRules = defineRules({
   "persistent-watches-stay": guarantee(
     "A persistent watch fires for every change of its node and of the list of its children",
     persistent,
@@ -42,7 +42,7 @@ export const persistentWatchRules = named({
   ),
 })
 
-export const resumedWatchRules = named({
+export const resumedWatchRules = defineRules({
   "missed-changes-fire-watches": guarantee(
     "A watch that is set again fires at once if its node has changed since the connection was lost",
     "ZooKeeper's DataTree.setWatches",

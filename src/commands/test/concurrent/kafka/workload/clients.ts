@@ -7,14 +7,14 @@ import { pollAndCommit } from "./polls.ts"
 import { resendBatches } from "./resends.ts"
 import { sendSingleRequests } from "./single-requests.ts"
 import { runTransactions } from "./transactions.ts"
-import type { Uses, Work } from "./work.ts"
+import type { KafkaClientWork, KafkaFeatureFlags } from "./work.ts"
 
 /** No transaction writes to the first. The next two are mixed. The last gets the copies of their records. */
-export type Partitions = readonly [plain: Partition, mixed: Partition, mixed: Partition, output: Partition]
+export type WorkloadPartitions = readonly [plain: Partition, mixed: Partition, mixed: Partition, output: Partition]
 
-export interface Stage {
-  readonly partitions: Partitions
-  readonly uses: Uses
+export interface KafkaWorkloadContext {
+  readonly partitions: WorkloadPartitions
+  readonly uses: KafkaFeatureFlags
   readonly hasKip890: boolean
   /** In milliseconds. */
   readonly transactionTimeout?: number
@@ -26,7 +26,7 @@ export interface Stage {
 }
 
 /** The running clients of the concurrent phase. `done` settles when all have stopped. */
-export interface Clients {
+export interface WorkloadClients {
   readonly done: Promise<unknown>
   readonly producers: readonly TransactionalProducer[]
   /** Each with the partitions for which it commits offsets. */
@@ -34,27 +34,32 @@ export interface Clients {
 }
 
 /** Starts all clients that the features in use allow. */
-export function startClients(stage: Stage, seed: number, isOver: () => boolean): Clients {
-  const { partitions, uses, connect } = stage
+export function startClients(context: KafkaWorkloadContext, seed: number, isOver: () => boolean): WorkloadClients {
+  const { partitions, uses, connect } = context
   const [plain, first, second, output] = partitions
   const mixed = [first, second]
   const inputs = [plain, first, second]
   const producers: TransactionalProducer[] = []
   const groups = new Map<Group, readonly Partition[]>()
   let count = 0
-  const on = (some: readonly Partition[]): Work => ({ seed: seed * 10 + count++, partitions: some, uses, isOver })
+  const on = (some: readonly Partition[]): KafkaClientWork => ({
+    seed: seed * 10 + count++,
+    partitions: some,
+    uses,
+    isOver,
+  })
   const producer = (router: Router, name: string): TransactionalProducer => {
     const one = new TransactionalProducer(
       router,
-      stage.transactionalId(name),
-      stage.hasKip890,
-      stage.transactionTimeout,
+      context.transactionalId(name),
+      context.hasKip890,
+      context.transactionTimeout,
     )
     producers.push(one)
     return one
   }
   const group = (name: string, some: readonly Partition[]): Group => {
-    const one = { id: uses.committedOffsets ? stage.group(name) : name, spare: output }
+    const one = { id: uses.committedOffsets ? context.group(name) : name, spare: output }
     if (uses.committedOffsets) groups.set(one, some)
     return one
   }

@@ -4,7 +4,7 @@ import { Consumer, type Group, latestCommitted } from "../../../../../wire/recor
 import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
 import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
 import { weighted } from "../../random.ts"
-import { batchSize, repeat, type Work } from "./work.ts"
+import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
 const steps = fc.record({ count: batchSize, ending: weighted([4, "commit"], [1, "abort"]) })
 
@@ -16,7 +16,7 @@ interface Copier {
 }
 
 /** An application that writes one output for each committed input, and commits its offsets in the same transaction. */
-export async function copyRecords({ router, producer, group, output }: Copier, work: Work): Promise<void> {
+export async function copyRecords({ router, producer, group, output }: Copier, work: KafkaClientWork): Promise<void> {
   const consumer = new Consumer(router, "read_committed")
   await consumer.assign(work.partitions)
   /** Whether the consumer has passed inputs whose outputs may not be committed. */
@@ -24,9 +24,9 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
 
   const rewind = async (): Promise<boolean> => {
     for (const partition of work.partitions) {
-      const answer = await latestCommitted(router, group, partition)
-      if (answer.type !== "ok") return false
-      await consumer.seek(partition, Math.max(0, answer.offset))
+      const response = await latestCommitted(router, group, partition)
+      if (response.type !== "ok") return false
+      await consumer.seek(partition, Math.max(0, response.offset))
     }
     isAhead = false
     return true
@@ -40,15 +40,15 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
   await repeat(work, steps, async ({ count, ending }) => {
     if (!producer.isReady && !(await producer.init())) return false
     if (isAhead && !(await rewind())) return false
-    const answer = await consumer.poll(count)
-    if (answer.type !== "ok") return false
-    const inputs = work.partitions.filter((partition) => partition in answer.polled)
+    const response = await consumer.poll(count)
+    if (response.type !== "ok") return false
+    const inputs = work.partitions.filter((partition) => partition in response.polled)
     if (inputs.length === 0) return true
 
     isAhead = true
     await producer.begin()
     for (const partition of inputs)
-      if (!(await copy(partition, answer.polled[partition]?.map(([offset]) => offset) ?? []))) return false
+      if (!(await copy(partition, response.polled[partition]?.map(([offset]) => offset) ?? []))) return false
     if (!(await producer.end(ending))) return false
     isAhead = ending === "abort"
     return true

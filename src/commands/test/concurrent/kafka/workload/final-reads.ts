@@ -5,7 +5,7 @@ import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts
 import { fetchFrom, type Isolation, type Position, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
 import { Consumer, type Group, latestCommitted } from "../../../../../wire/recorder/kafka/consumer.ts"
 import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
-import { after, type Deadline } from "../../deadline.ts"
+import { type PhaseDeadline, startTimer } from "../../deadline.ts"
 
 const final = true
 
@@ -16,10 +16,10 @@ const mostRecords = 200_000
 export function writeOne(
   router: Router,
   partition: Partition,
-  deadline: Deadline,
+  deadline: PhaseDeadline,
 ): Promise<{ readonly offset: number }> {
   const { client } = router
-  return deadline.insist(`a write to ${partition}`, () =>
+  return deadline.retry(`a write to ${partition}`, () =>
     router.atLeader(partition, (leader) => client.record(leader, produce(partition, client.newValues(1)))),
   )
 }
@@ -29,13 +29,13 @@ export async function readPartition(
   router: Router,
   partition: Partition,
   lag: number,
-  deadline: Deadline,
+  deadline: PhaseDeadline,
 ): Promise<void> {
   let { offset: last } = await writeOne(router, partition, deadline)
   const what = `a read of ${partition}`
   let isWhole = true
   for (const isolation of ["read_uncommitted", "read_committed"] as const) {
-    const { next } = await deadline.insist(what, () =>
+    const { next } = await deadline.retry(what, () =>
       router.client.recordWork("fetch", { partition, offset: 0, isolation, final }, () =>
         fetchAll(router, { partition, offset: last }, isolation, lag),
       ),
@@ -48,12 +48,12 @@ export async function readPartition(
 
   const consumer = new Consumer(router, "read_committed")
   await consumer.assign([partition])
-  await deadline.insist(what, async () => {
+  await deadline.retry(what, async () => {
     // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
     for (let from = -1; from < consumer.positionIn(partition); ) {
       from = consumer.positionIn(partition)
-      const answer = await consumer.poll(1000, from > last ? { final } : {})
-      if (answer.type !== "ok" || from > last) return answer
+      const response = await consumer.poll(1000, from > last ? { final } : {})
+      if (response.type !== "ok" || from > last) return response
     }
     return { type: "ok" }
   })
@@ -68,7 +68,7 @@ async function fetchAll(
 ): Promise<Outcome<{ readonly records: readonly KafkaRecord[]; readonly next: number }>> {
   let records: readonly KafkaRecord[] = []
   let next = 0
-  for (let isStuck = after(lag); next <= last; ) {
+  for (let isStuck = startTimer(lag); next <= last; ) {
     const wasStuck = isStuck()
     const page = await router.atLeader(partition, (leader) =>
       router.client.send(leader, fetchFrom(partition, next, { isolation })),
@@ -76,7 +76,7 @@ async function fetchAll(
     if (page.type !== "ok") return page
     records = records.concat(page.records)
     if (records.length > mostRecords) return { type: "fail", error: "too many records" }
-    if (page.next > next) isStuck = after(lag)
+    if (page.next > next) isStuck = startTimer(lag)
     else if (wasStuck) break
     else await sleep(20)
     next = page.next
@@ -88,8 +88,8 @@ export async function readOffsets(
   router: Router,
   group: Group,
   partitions: readonly Partition[],
-  deadline: Deadline,
+  deadline: PhaseDeadline,
 ): Promise<void> {
   for (const partition of partitions)
-    await deadline.insist(`the offsets of ${group.id}`, () => latestCommitted(router, group, partition, { final }))
+    await deadline.retry(`the offsets of ${group.id}`, () => latestCommitted(router, group, partition, { final }))
 }

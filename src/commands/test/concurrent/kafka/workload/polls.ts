@@ -4,7 +4,7 @@ import type { Isolation } from "../../../../../wire/recorder/kafka/calls/logs.ts
 import { Consumer } from "../../../../../wire/recorder/kafka/consumer.ts"
 import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
-import { repeat, type Work } from "./work.ts"
+import { type KafkaClientWork, repeat } from "./work.ts"
 
 const steps = fc.record({
   f: weighted([10, "poll"], [1, "assign"], [1, "seek back"], [1, "seek to an end"], [4, "commit"], [2, "committed"]),
@@ -14,13 +14,18 @@ const steps = fc.record({
 })
 
 /** A consumer that polls, moves about, and commits its positions for a group. */
-export async function pollAndCommit(router: Router, group: string, isolation: Isolation, work: Work): Promise<void> {
+export async function pollAndCommit(
+  router: Router,
+  group: string,
+  isolation: Isolation,
+  work: KafkaClientWork,
+): Promise<void> {
   const { client } = router
   const consumer = new Consumer(router, isolation)
   await consumer.assign(work.partitions)
 
-  await repeat(work, steps, async ({ f, count, end, ...drawn }) => {
-    const partition = pick(consumer.partitions, drawn.partition)
+  await repeat(work, steps, async ({ f, count, end, ...generated }) => {
+    const partition = pick(consumer.partitions, generated.partition)
     const offset = consumer.positionIn(partition)
     if (f === "seek to an end" && !work.uses.offsets) return true
     if ((f === "commit" || f === "committed") && !work.uses.committedOffsets) return true

@@ -7,7 +7,7 @@ import { produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
 import { initProducer } from "../../../../../wire/recorder/kafka/calls/transactions.ts"
 import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
-import { batchSize, repeat, type Work } from "./work.ts"
+import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
 /** How often a batch is sent before the producer gives up. The backoff, in milliseconds, grows with each try. */
 const maxTries = 5
@@ -63,8 +63,8 @@ class IdempotentProducer {
   }
 
   /** A partition remembers five batches of the present epoch. It refuses older ones. */
-  async sendAgain(drawn: number): Promise<void> {
-    if (this.#acknowledged.length > 0) await this.#send(pick(this.#acknowledged.slice(-resendWindow), drawn), {})
+  async sendAgain(generated: number): Promise<void> {
+    if (this.#acknowledged.length > 0) await this.#send(pick(this.#acknowledged.slice(-resendWindow), generated), {})
   }
 
   async #send({ partition, values, producer }: Batch, options: CallOptions): Promise<boolean> {
@@ -74,17 +74,17 @@ class IdempotentProducer {
 }
 
 /** A client that sends batches again: after an error, after it has cut the connection, and long after their responses. */
-export function resendBatches(router: Router, work: Work): Promise<void> {
+export function resendBatches(router: Router, work: KafkaClientWork): Promise<void> {
   let producer: IdempotentProducer | undefined
-  return repeat(work, steps, async ({ f, drawn, count }) => {
+  return repeat(work, steps, async ({ f, drawn: generated, count }) => {
     if (producer === undefined) {
       const given = await router.client.record(router.anyBroker(), initProducer())
       if (given.type !== "ok") return false
       producer = new IdempotentProducer(router, BigInt(given.producer.id))
     }
     if (f === "raise the epoch") producer.raiseEpoch()
-    else if (f === "send an old batch") await producer.sendAgain(drawn)
-    else return producer.write(pick(work.partitions, drawn), count, f === "write" ? {} : { timeout: 0 })
+    else if (f === "send an old batch") await producer.sendAgain(generated)
+    else return producer.write(pick(work.partitions, generated), count, f === "write" ? {} : { timeout: 0 })
     return true
   })
 }

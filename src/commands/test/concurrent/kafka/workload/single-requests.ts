@@ -5,7 +5,7 @@ import { fetchFrom, offsets, produce } from "../../../../../wire/recorder/kafka/
 import { metadata } from "../../../../../wire/recorder/kafka/calls/topics.ts"
 import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
-import { batchSize, repeat, type Work } from "./work.ts"
+import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
 const steps = fc.record({
   f: weighted([45, "produce"], [35, "fetch"], [4, "offsets"], [11, "metadata"]),
@@ -18,12 +18,12 @@ const steps = fc.record({
 })
 
 /** A client that writes and reads without idempotence. */
-export function sendSingleRequests(router: Router, work: Work): Promise<void> {
+export function sendSingleRequests(router: Router, work: KafkaClientWork): Promise<void> {
   const { client } = router
   const positions = new Map<Partition, number>()
 
-  return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...drawn }) => {
-    const partition = pick(work.partitions, drawn.partition)
+  return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...generated }) => {
+    const partition = pick(work.partitions, generated.partition)
     const send = <A extends Api, Observed>(call: Call<A, Observed>) =>
       router.atLeader(partition, (leader) => client.record(isStray ? router.anyBroker() : leader, call))
     if ((f === "offsets" || f === "metadata") && !work.uses[f]) return true
@@ -31,10 +31,10 @@ export function sendSingleRequests(router: Router, work: Work): Promise<void> {
       case "produce":
         return (await send(produce(partition, client.newValues(count), { acks }))).type !== "fail"
       case "fetch": {
-        const answer = await send(fetchFrom(partition, positions.get(partition) ?? 0, { isolation }))
-        if (answer.type === "ok") positions.set(partition, answer.next)
-        else if (answer.error === "OFFSET_OUT_OF_RANGE") positions.delete(partition)
-        return answer.type === "ok"
+        const response = await send(fetchFrom(partition, positions.get(partition) ?? 0, { isolation }))
+        if (response.type === "ok") positions.set(partition, response.next)
+        else if (response.error === "OFFSET_OUT_OF_RANGE") positions.delete(partition)
+        return response.type === "ok"
       }
       case "offsets":
         return (await send(offsets(partition, isStray ? "earliest" : "latest"))).type === "ok"

@@ -1,7 +1,7 @@
 import * as fc from "fast-check"
 import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
 import { pick, weighted } from "../../random.ts"
-import { batchSize, repeat, type Work } from "./work.ts"
+import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
 const steps = fc.record({
   batches: fc.array(fc.record({ partition: fc.nat(), count: batchSize }), { minLength: 1, maxLength: 4 }),
@@ -11,7 +11,7 @@ const steps = fc.record({
 type Pair = readonly [TransactionalProducer, TransactionalProducer]
 
 /** Two producers with one transactional id. They take turns, and each one fences the other. */
-export async function runTransactions([first, second]: Pair, work: Work): Promise<void> {
+export async function runTransactions([first, second]: Pair, work: KafkaClientWork): Promise<void> {
   let producer = first
   let successor = second
 

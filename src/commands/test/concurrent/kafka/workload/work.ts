@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
 import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
-import { endless } from "../../random.ts"
+import { generateForever } from "../../random.ts"
 
 /** Milliseconds to wait after a failed step. The wait doubles, so that an outage does not fill the history with errors. */
 const backoff = { first: 100, max: 800 }
 
 /** The features of the first phase that clients use beside writing and reading. */
-export interface Uses {
+export interface KafkaFeatureFlags {
   readonly offsets: boolean
   readonly metadata: boolean
   readonly idempotence: boolean
@@ -16,10 +16,10 @@ export interface Uses {
 }
 
 /** What one client works on. */
-export interface Work {
+export interface KafkaClientWork {
   readonly seed: number
   readonly partitions: readonly Partition[]
-  readonly uses: Uses
+  readonly uses: KafkaFeatureFlags
   /** The work ends soon after this says so. */
   readonly isOver: () => boolean
 }
@@ -28,13 +28,13 @@ export interface Work {
 export const batchSize = fc.integer({ min: 1, max: 3 })
 
 /** Runs generated steps until the work is over. It never stops at a step that fails, but waits longer after each one. */
-export async function repeat<Step>(
-  { seed, isOver }: Work,
-  steps: fc.Arbitrary<Step>,
-  run: (step: Step) => Promise<boolean>,
+export async function repeat<ZooKeeperClientStep>(
+  { seed, isOver }: KafkaClientWork,
+  steps: fc.Arbitrary<ZooKeeperClientStep>,
+  run: (step: ZooKeeperClientStep) => Promise<boolean>,
 ): Promise<void> {
   let delay = backoff.first
-  for (const [step, pause] of endless(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {
+  for (const [step, pause] of generateForever(fc.tuple(steps, fc.integer({ min: 5, max: 60 })), seed)) {
     if (isOver()) return
     await sleep(pause)
     if (await run(step)) delay = backoff.first

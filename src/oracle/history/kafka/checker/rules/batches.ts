@@ -1,11 +1,11 @@
-import type { Batch, Entry, Log } from "../facts.ts"
+import type { ObservedBatch, ObservedLog, ObservedRecord } from "../facts.ts"
 import { isCommitted } from "../facts.ts"
-import { type Cluster, entryAt, type Partition, replaced } from "../partition.ts"
-import { rightAt } from "../reads.ts"
+import { getOrAddEntry, type KafkaCheckerState, newOverwriteViolation, type PartitionHistory } from "../partition.ts"
+import { describeRecord } from "../reads.ts"
 
 /** A batch is written as a whole. So one record that was read shows where the others are. */
-export function placeNeighbours({ blames }: Cluster, partition: Partition): void {
-  if (partition.isDoubtful) return
+export function placeNeighbours({ violations }: KafkaCheckerState, partition: PartitionHistory): void {
+  if (partition.mayBeDeleted) return
   const { log } = partition
   for (const batch of partition.batches) {
     if (batch.values.length === 1 || batch.mayRepeat) continue
@@ -17,40 +17,40 @@ export function placeNeighbours({ blames }: Cluster, partition: Partition): void
     const allowed =
       offset < index
         ? undefined
-        : rightAt({ value: batch.values[misfit.index] as string, offset: offset - index + misfit.index })
+        : describeRecord({ value: batch.values[misfit.index] as string, offset: offset - index + misfit.index })
     const matters = [batch.place, by, misfit.entry.by]
-    blames.add({ property: "records-keep-their-order", part: partition.name, offset, matters, allowed })
+    violations.add({ property: "records-keep-their-order", part: partition.name, offset, matters, allowed })
   }
 }
 
 /** Puts the records into the log whose acknowledgements count now that their transaction is known to be committed. */
-export function placeCommitted({ blames }: Cluster, partition: Partition): void {
+export function placeCommitted({ violations }: KafkaCheckerState, partition: PartitionHistory): void {
   for (const batch of partition.batches) {
     const { durability, transaction, claimed } = batch
     if (durability !== "if committed") continue
     batch.durability = transaction !== undefined && isCommitted(transaction) ? "given" : undefined
     const misfit =
-      batch.durability && claimed !== undefined && !partition.isDoubtful
+      batch.durability && claimed !== undefined && !partition.mayBeDeleted
         ? place(partition.log, batch, claimed, batch.place)
         : undefined
     // A record of the batch that lies elsewhere is a duplicate, and blamed as that.
     if (misfit === undefined || misfit.entry.batch === batch) continue
-    const blame = replaced(partition, misfit.entry, batch.place)
-    blames.add({ ...blame, matters: [...blame.matters, transaction?.outcome?.by] })
+    const violation = newOverwriteViolation(partition, misfit.entry, batch.place)
+    violations.add({ ...violation, matters: [...violation.matters, transaction?.outcome?.by] })
   }
 }
 
 /** Puts a batch at an offset. Returns the first of its records that does not fit, with the entry that is in the way. */
 function place(
-  log: Log,
-  batch: Batch,
+  log: ObservedLog,
+  batch: ObservedBatch,
   first: number,
-  by: Entry["by"],
-): { readonly entry: Entry; readonly index: number } | undefined {
+  by: ObservedRecord["by"],
+): { readonly entry: ObservedRecord; readonly index: number } | undefined {
   for (const [index, value] of batch.values.entries()) {
     const placed = batch.entries[index]
     if (placed?.batch === batch && placed.offset !== first + index) return { entry: placed, index }
-    const entry = entryAt(log, first + index, value, by)
+    const entry = getOrAddEntry(log, first + index, value, by)
     if (entry.value !== value) return { entry, index }
     if (entry.batch === undefined) batch.entries[index] = Object.assign(entry, { batch, index })
   }

@@ -1,15 +1,15 @@
-import type { Place } from "../../../checker.ts"
-import type { Blames } from "../blames.ts"
-import { type Batch, endOf, type Transaction } from "../facts.ts"
+import type { OperationLines } from "../../../checker.ts"
+import type { KafkaViolations } from "../blames.ts"
+import { endOf, type ObservedBatch, type ObservedTransaction } from "../facts.ts"
 
 const property = "only-committed-is-visible"
 
 /** A transaction has read a record of another one before its own commit. */
 interface Dependency {
-  readonly writer: Transaction
+  readonly writer: ObservedTransaction
   readonly part: string
   readonly offset: number
-  readonly matters: readonly [write: Place, read: Place]
+  readonly matters: readonly [write: OperationLines, read: OperationLines]
 }
 
 /** The first line at which a transaction can be committed, and the reads that keep it from being earlier. */
@@ -23,21 +23,21 @@ interface Earliest {
  * and nobody reads one before those can have committed. This matters only where the lines do not show that a read came before
  * the commit.
  */
-export function checkCycles(blames: Blames, transactions: readonly Transaction[]): void {
-  const earliest = new Map<Transaction, Earliest>()
-  const path: { readonly reader: Transaction; readonly left: Dependency[]; taken?: Dependency }[] = []
-  const onPath = new Set<Transaction>()
+export function checkCycles(violations: KafkaViolations, transactions: readonly ObservedTransaction[]): void {
+  const earliest = new Map<ObservedTransaction, Earliest>()
+  const path: { readonly reader: ObservedTransaction; readonly left: Dependency[]; taken?: Dependency }[] = []
+  const onPath = new Set<ObservedTransaction>()
 
-  function enter(reader: Transaction): void {
+  function enter(reader: ObservedTransaction): void {
     earliest.set(reader, { line: reader.commit?.[0] ?? 0, because: undefined })
-    path.push({ reader, left: dependenciesOf(reader) })
+    path.push({ reader, left: findDependencies(reader) })
     onPath.add(reader)
   }
 
-  function blameCycle(last: Dependency): void {
+  function reportCycle(last: Dependency): void {
     const from = path.findLastIndex(({ reader }) => reader === last.writer)
     const matters = path.slice(from).flatMap(({ taken }) => taken?.matters ?? [])
-    blames.add({ ...last, property, anomaly: from === path.length - 1 ? "precommitted-read" : "G1c", matters })
+    violations.add({ ...last, property, anomaly: from === path.length - 1 ? "precommitted-read" : "G1c", matters })
   }
 
   let cycles = 0
@@ -46,7 +46,7 @@ export function checkCycles(blames: Blames, transactions: readonly Transaction[]
     for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
       const dependency = top.left.at(-1)
       if (dependency === undefined) {
-        checkReaders(blames, top.reader, earliest)
+        checkReaders(violations, top.reader, earliest)
         onPath.delete(top.reader)
         path.pop()
         continue
@@ -56,10 +56,10 @@ export function checkCycles(blames: Blames, transactions: readonly Transaction[]
       if (known === undefined) enter(dependency.writer)
       else {
         top.left.pop()
-        if (dependency.writer === top.reader) blameCycle(dependency)
+        if (dependency.writer === top.reader) reportCycle(dependency)
         else if (onPath.has(dependency.writer) && cycles < cyclesMost) {
           cycles += 1
-          blameCycle(dependency)
+          reportCycle(dependency)
         } else if (known.line > (earliest.get(top.reader)?.line ?? 0))
           earliest.set(top.reader, { line: known.line, because: dependency })
       }
@@ -70,25 +70,29 @@ export function checkCycles(blames: Blames, transactions: readonly Transaction[]
 /** Only one cycle is shown, and each takes time. */
 const cyclesMost = 10
 
-function dependenciesOf({ reads }: Transaction): Dependency[] {
-  const byWriter = new Map<Transaction, Dependency>()
+function findDependencies({ reads }: ObservedTransaction): Dependency[] {
+  const byWriter = new Map<ObservedTransaction, Dependency>()
   for (const { part, by, entries } of reads)
     for (const { batch, offset } of entries) {
       const writer = batch?.transaction
       if (writer !== undefined && !byWriter.has(writer))
-        byWriter.set(writer, { writer, part, offset, matters: [(batch as Batch).place, by] })
+        byWriter.set(writer, { writer, part, offset, matters: [(batch as ObservedBatch).place, by] })
     }
   return [...byWriter.values()]
 }
 
 /** Nobody has read a transaction before it can have committed. */
-function checkReaders(blames: Blames, transaction: Transaction, earliest: ReadonlyMap<Transaction, Earliest>): void {
+function checkReaders(
+  violations: KafkaViolations,
+  transaction: ObservedTransaction,
+  earliest: ReadonlyMap<ObservedTransaction, Earliest>,
+): void {
   const { line = 0, because } = earliest.get(transaction) ?? {}
   if (because === undefined) return
   for (const { entries, place } of transaction.batches)
     for (const entry of entries)
       if (entry?.committedRead !== undefined && endOf(entry.committedRead) < line)
-        blames.add({
+        violations.add({
           ...because,
           property,
           anomaly: "G1c-realtime",

@@ -1,14 +1,14 @@
-import type { Consumers } from "../consumers.ts"
-import type { Offsets } from "../groups.ts"
-import type { Cluster } from "../partition.ts"
-import type { Transactions } from "../transactions.ts"
+import type { ConsumerTracker } from "../consumers.ts"
+import type { ObservedGroupOffsets } from "../groups.ts"
+import type { KafkaCheckerState } from "../partition.ts"
+import type { TransactionTracker } from "../transactions.ts"
 
 /** All that the lines have shown. */
-export interface Gathered {
-  readonly cluster: Cluster
-  readonly transactions: Transactions
-  readonly consumers: Consumers
-  readonly offsets: readonly Offsets[]
+export interface KafkaObservations {
+  readonly cluster: KafkaCheckerState
+  readonly transactions: TransactionTracker
+  readonly consumers: ConsumerTracker
+  readonly offsets: readonly ObservedGroupOffsets[]
   /** Whether the history has its end. Without that, nothing is blamed for being absent. */
   readonly isWhole: boolean
   /** Throws `ReadingStopped` if time is up. What was blamed until then stays true. */

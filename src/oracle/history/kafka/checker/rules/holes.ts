@@ -1,6 +1,6 @@
-import { type Batch, endOf, isCommitted, isPinned, isRefused, lengthOf } from "../facts.ts"
+import { endOf, isCommitted, isPinned, isRefused, lengthOf, type ObservedBatch } from "../facts.ts"
 import { newSentAfter } from "./order.ts"
-import { firstIndex, type SortedLog } from "./sorted.ts"
+import { findFirstIndex, type SortedLog } from "./sorted.ts"
 
 /** Offsets whose records nobody has shown. */
 interface Hole {
@@ -8,7 +8,7 @@ interface Hole {
   to: number
 }
 
-function holesIn({ all }: SortedLog, end: number): Hole[] {
+function findHoles({ all }: SortedLog, end: number): Hole[] {
   const holes: Hole[] = []
   let from = 0
   for (const { offset } of all) {
@@ -18,14 +18,14 @@ function holesIn({ all }: SortedLog, end: number): Hole[] {
   return end > from ? [...holes, { from, to: end }] : holes
 }
 
-const floorOf = ({ after }: Batch): number => (after?.offset ?? -1) + 1
+const floorOf = ({ after }: ObservedBatch): number => (after?.offset ?? -1) + 1
 
 /**
  * Without gaps, each hole has a record that was sent in time. A record that can be in one hole can be in each later one, so it
  * is enough to count.
  */
 export function checkHoles(log: SortedLog): void {
-  const { marks, partition, blames } = log
+  const { marks, partition, violations } = log
   if (log.all.length === lengthOf(log)) return
   const floors: number[] = []
   const claimed = new Set<number>()
@@ -43,13 +43,13 @@ export function checkHoles(log: SortedLog): void {
   }
   floors.sort((a, b) => a - b)
   let used = 0
-  for (const { from, to } of holesIn(log, repeatedFrom))
+  for (const { from, to } of findHoles(log, repeatedFrom))
     for (let offset = from; offset < Math.min(to, repeatedFrom); offset += 1) {
       if (claimed.has(offset)) continue
       if ((floors[used] ?? Number.POSITIVE_INFINITY) > offset) {
-        const mark = marks[firstIndex(marks, (one) => one.offset >= offset)]
+        const mark = marks[findFirstIndex(marks, (one) => one.offset >= offset)]
         const allowed = `a log that ends before offset ${offset}, since no record was sent that can be there`
-        blames.add({ property: "logs-have-no-gaps", part: partition.name, offset, matters: [mark?.by], allowed })
+        violations.add({ property: "logs-have-no-gaps", part: partition.name, offset, matters: [mark?.by], allowed })
         return
       }
       used += 1
@@ -57,7 +57,7 @@ export function checkHoles(log: SortedLog): void {
 }
 
 /** Whether a batch must be in the log, and nobody knows where. */
-export const isOwedUnplaced = ({ durability, claimed, likeness, entries, transaction }: Batch): boolean =>
+export const isRequiredUnplaced = ({ durability, claimed, likeness, entries, transaction }: ObservedBatch): boolean =>
   entries[0] === undefined &&
   durability !== undefined &&
   claimed === undefined &&
@@ -70,14 +70,14 @@ export const isOwedUnplaced = ({ durability, claimed, likeness, entries, transac
  * is before each record that was sent later, and before the end of the final read.
  */
 export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
-  const { partition, blames, finals } = log
-  const owed = partition.batches.filter(isOwedUnplaced)
-  if (owed.length === 0 || partition.start > 0) return
-  const holes = withoutSkips(log, holesIn(log, Number.POSITIVE_INFINITY))
+  const { partition, violations, finals } = log
+  const required = partition.batches.filter(isRequiredUnplaced)
+  if (required.length === 0 || partition.start > 0) return
+  const holes = withoutSkips(log, findHoles(log, Number.POSITIVE_INFINITY))
   const sentAfter = newSentAfter(log)
   const lastAsked = finals.reduce((line, { by }) => Math.max(line, by[0]), 0)
   const furthest = finals.toSorted((a, b) => a.end - b.end).at(-1)
-  const limited = owed.flatMap((batch) => {
+  const limited = required.flatMap((batch) => {
     const later = sentAfter(endOf(batch.place))
     if (later !== undefined) return [{ batch, end: later.offset, shownBy: [later.batch.place, later.by] }]
     const isOwed = isWhole && furthest !== undefined && lastAsked > endOf(batch.place)
@@ -88,7 +88,7 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
   for (const { batch, end, shownBy } of limited.sort((a, b) => a.end - b.end)) {
     const floor = batch.likeness === undefined ? floorOf(batch) : 0
     let left = batch.values.length
-    for (let at = firstIndex(holes, ({ to }) => to > floor); left > 0; at += 1) {
+    for (let at = findFirstIndex(holes, ({ to }) => to > floor); left > 0; at += 1) {
       const hole = holes[at]
       if (hole === undefined || hole.from >= end) break
       const to = Math.min(hole.to, end)
@@ -97,7 +97,7 @@ export function checkUnplaced(log: SortedLog, isWhole: boolean): void {
       left -= taken
     }
     if (left === 0) continue
-    blames.add({
+    violations.add({
       property: "acknowledged-records-survive",
       anomaly: "lost-write",
       part: partition.name,

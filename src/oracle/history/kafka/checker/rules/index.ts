@@ -1,26 +1,26 @@
 import { groupBy } from "../../../../../support/collections.ts"
-import type { Partition } from "../partition.ts"
+import type { PartitionHistory } from "../partition.ts"
 import { placeCommitted, placeNeighbours } from "./batches.ts"
 import { checkCycles } from "./cycles.ts"
 import { checkDeleted } from "./deletions.ts"
-import type { Gathered } from "./gathered.ts"
+import type { KafkaObservations } from "./gathered.ts"
 import { checkHoles, checkUnplaced } from "./holes.ts"
 import { checkFencing, checkVisible } from "./isolation.ts"
 import { checkFinalReads, checkSkips } from "./losses.ts"
 import { checkMemberStarts, checkStop } from "./members.ts"
-import { checkFinalOffsets, checkTold } from "./offsets.ts"
+import { checkFetchedOffsets, checkFinalOffsets } from "./offsets.ts"
 import { checkEpochs, checkOrder } from "./order.ts"
 import { findOrigins } from "./origins.ts"
 import { checkStarts, checkUnseen, latestStart } from "./polls.ts"
-import { checkProcessing, outputsIn } from "./processing.ts"
+import { checkProcessing, groupOutputs } from "./processing.ts"
 import { checkSequences } from "./sequences.ts"
-import { type SortedLog, sortedLog } from "./sorted.ts"
+import { type SortedLog, sortLog } from "./sorted.ts"
 import { noteUncovered } from "./uncovered.ts"
 
 /** Runs every rule. The outcomes of transactions come first, since they join the partitions. */
-export function checkAll(gathered: Gathered): void {
-  const { cluster, transactions, offsets, checkTime } = gathered
-  const { settings, blames } = cluster
+export function checkAll(observations: KafkaObservations): void {
+  const { cluster, transactions, offsets, checkTime } = observations
+  const { settings, violations } = cluster
   const partitions = [...cluster.partitions.values()]
   for (const partition of partitions) {
     checkTime()
@@ -32,31 +32,31 @@ export function checkAll(gathered: Gathered): void {
     for (const partition of partitions)
       for (const entries of [partition.strays, partition.log.entries])
         checkVisible(cluster, partition, entries.values())
-  for (const one of offsets) checkTold(cluster, one)
+  for (const one of offsets) checkFetchedOffsets(cluster, one)
   for (const partition of partitions) placeCommitted(cluster, partition)
-  checkFencing(blames, transactions.all)
+  checkFencing(violations, transactions.all)
   checkTime()
-  checkCycles(blames, transactions.all)
+  checkCycles(violations, transactions.all)
   for (const one of offsets) checkFinalOffsets(cluster, one)
 
   const mayVanish =
     transactions.withoutBegin() > 0 || (settings.compaction ?? (settings.gaps && transactions.all.length === 0))
-  const logs = partitions.map((one) => checkPartition(gathered, one, mayVanish))
-  if (!mayVanish) checkConsumers(gathered, logs)
-  noteUncovered(gathered, logs, mayVanish)
+  const logs = partitions.map((one) => checkPartition(observations, one, mayVanish))
+  if (!mayVanish) checkConsumers(observations, logs)
+  noteUncovered(observations, logs, mayVanish)
 }
 
 /** The rules about the log of one partition. */
 function checkPartition(
-  { cluster: { settings, blames }, isWhole, checkTime }: Gathered,
-  partition: Partition,
+  { cluster: { settings, violations }, isWhole, checkTime }: KafkaObservations,
+  partition: PartitionHistory,
   mayVanish: boolean,
 ): SortedLog {
   const { otherProducers, uncleanElection, retries } = settings
   const hasTransactions = partition.batches.some((one) => one.transaction !== undefined)
   const hasGaps = settings.gaps || mayVanish || hasTransactions
-  const log = sortedLog(partition, blames, hasTransactions || (hasGaps && partition.hasUncommittedReads))
-  if (!hasGaps && partition.gap !== undefined) blames.add(partition.gap)
+  const log = sortLog(partition, violations, hasTransactions || (hasGaps && partition.hasUncommittedReads))
+  if (!hasGaps && partition.gap !== undefined) violations.add(partition.gap)
   checkTime()
   checkOrder(log)
   checkEpochs(log)
@@ -68,26 +68,26 @@ function checkPartition(
   checkSkips(log)
   checkUnplaced(log, isWhole)
   if (isWhole) checkFinalReads(log, !hasGaps)
-  if (partition.isDoubtful && !uncleanElection)
-    checkDeleted(blames, partition, !hasGaps && !otherProducers && !retries, isWhole && !hasTransactions)
+  if (partition.mayBeDeleted && !uncleanElection)
+    checkDeleted(violations, partition, !hasGaps && !otherProducers && !retries, isWhole && !hasTransactions)
   return log
 }
 
 /** The rules about what consumers and their groups make of each log. */
-function checkConsumers(gathered: Gathered, logs: readonly SortedLog[]): void {
-  const { cluster, consumers, offsets, isWhole } = gathered
+function checkConsumers(observations: KafkaObservations, logs: readonly SortedLog[]): void {
+  const { cluster, consumers, offsets, isWhole } = observations
   const stops = groupBy(isWhole ? consumers.stops() : [], ({ partition }) => partition)
   const isFromStart = cluster.settings.reset === "earliest"
   const starts = groupBy(consumers.starts, ({ partition }) => partition)
   const offsetsOf = groupBy(offsets, ({ partition }) => partition)
-  const outputs = outputsIn(cluster)
+  const outputs = groupOutputs(cluster)
   const lastPolls = groupBy(
     consumers.lastPolls().flatMap((poll) => poll.positions.map(([name, next]) => ({ poll, name, next }))),
     ({ name }) => name,
   )
   for (const log of logs) {
     const { partition } = log
-    if (partition.isDoubtful) continue
+    if (partition.mayBeDeleted) continue
     const ofGroups = offsetsOf.get(partition) ?? []
     const unknownStart = isFromStart ? latestStart(partition, ofGroups) : Number.POSITIVE_INFINITY
     const polls = (lastPolls.get(partition.name) ?? []).map(({ poll, next }) => ({ poll, from: next ?? unknownStart }))
@@ -97,7 +97,7 @@ function checkConsumers(gathered: Gathered, logs: readonly SortedLog[]): void {
     )
     for (const one of ofGroups)
       if (members.has(one.group)) checkMemberStarts(cluster, log, members.get(one.group) ?? [], one)
-    for (const stop of stops.get(partition.name) ?? []) checkStop(gathered, log, stop, ofGroups)
+    for (const stop of stops.get(partition.name) ?? []) checkStop(observations, log, stop, ofGroups)
     if (isFromStart && !cluster.settings.otherProducers)
       checkStarts(log, starts.get(partition) ?? [], ofGroups, isWhole)
     // A poll whose records nobody knows may have shown anything.

@@ -1,11 +1,15 @@
-import type { Blames } from "../blames.ts"
-import { type Entry, endOf, isAborted, isCommitted, type Transaction } from "../facts.ts"
-import type { Cluster, Partition } from "../partition.ts"
+import type { KafkaViolations } from "../blames.ts"
+import { endOf, isAborted, isCommitted, type ObservedRecord, type ObservedTransaction } from "../facts.ts"
+import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"
 
 const property = "only-committed-is-visible"
 
 /** read_committed shows only what is committed. So a record that it shows tells the outcome of its transaction. */
-export function checkVisible({ blames }: Cluster, { name: part }: Partition, entries: Iterable<Entry>): void {
+export function checkVisible(
+  { violations }: KafkaCheckerState,
+  { name: part }: PartitionHistory,
+  entries: Iterable<ObservedRecord>,
+): void {
   for (const { batch, offset, committedRead: by } of entries) {
     const transaction = batch?.transaction
     if (batch === undefined || transaction === undefined || by === undefined) continue
@@ -13,19 +17,19 @@ export function checkVisible({ blames }: Cluster, { name: part }: Partition, ent
     transaction.shown ??= by
     const isEarly = commit !== undefined && endOf(by) < commit[0]
     if (isAborted(transaction))
-      blames.add({ property, anomaly: "G1a", part, offset, matters: [begin, batch.place, outcome?.by, by] })
+      violations.add({ property, anomaly: "G1a", part, offset, matters: [begin, batch.place, outcome?.by, by] })
     else if (isEarly)
-      blames.add({ property, anomaly: "precommitted-read", part, offset, matters: [begin, batch.place, by] })
+      violations.add({ property, anomaly: "precommitted-read", part, offset, matters: [begin, batch.place, by] })
     else transaction.outcome ??= { is: "visible", by }
   }
 }
 
 /** A producer whose successor is initialised cannot commit anything. */
-export function checkFencing(blames: Blames, transactions: readonly Transaction[]): void {
+export function checkFencing(violations: KafkaViolations, transactions: readonly ObservedTransaction[]): void {
   for (const transaction of transactions) {
     const { instance, successor, written, commit, outcome } = transaction
     if (successor === undefined || written === undefined || !isCommitted(transaction)) continue
     const matters = [instance?.by, written, successor.by, commit, outcome?.by]
-    blames.add({ property: "successors-fence", part: successor.id, matters, allowed: "PRODUCER_FENCED" })
+    violations.add({ property: "successors-fence", part: successor.id, matters, allowed: "PRODUCER_FENCED" })
   }
 }

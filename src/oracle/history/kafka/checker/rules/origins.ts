@@ -1,21 +1,21 @@
 import { groupBy } from "../../../../../support/collections.ts"
-import type { Blame } from "../blames.ts"
-import { type Batch, type Entry, endOf, isPinned, isRefused } from "../facts.ts"
-import type { Cluster, Partition } from "../partition.ts"
+import type { KafkaViolation } from "../blames.ts"
+import { endOf, isPinned, isRefused, type ObservedBatch, type ObservedRecord } from "../facts.ts"
+import type { KafkaCheckerState, PartitionHistory } from "../partition.ts"
 
 /** One record of a batch. */
 interface Sent {
-  readonly batch: Batch
+  readonly batch: ObservedBatch
   readonly index: number
 }
 
 /** Finds the request that sent each record which no acknowledgement has placed. */
-export function findOrigins({ settings, blames, notes }: Cluster, partition: Partition): void {
-  const orphans = groupBy(orphansOf(partition, settings.otherProducers), ({ value }) => value)
+export function findOrigins({ settings, violations, notes }: KafkaCheckerState, partition: PartitionHistory): void {
+  const orphans = groupBy(findOrphans(partition, settings.otherProducers), ({ value }) => value)
   if (orphans.size === 0) return
-  const senders = groupBy(recordsWith(partition, orphans), ({ batch, index }) => batch.values[index])
+  const senders = groupBy(findRecords(partition, orphans), ({ batch, index }) => batch.values[index])
   // A new topic, or a leader that lacks the batch, takes a resend for a new batch.
-  const forgets = partition.isDoubtful || settings.uncleanElection
+  const forgets = partition.mayBeDeleted || settings.uncleanElection
   const copiesOf = (one: Sent): readonly Sent[] => {
     const { requests, refusals, mayRepeat } = one.batch
     const written = Math.min(requests - refusals, forgets ? requests : 1)
@@ -35,40 +35,41 @@ export function findOrigins({ settings, blames, notes }: Cluster, partition: Par
       if (sent !== undefined && candidates.length === 1) own(entry, sent)
       return sent === undefined && !all.some((one) => placeOf(one)?.offset === entry.offset)
     })
-    if (wrong !== undefined) blames.add({ ...withoutOrigin(wrong, all), part: partition.name, offset: wrong.offset })
+    if (wrong !== undefined)
+      violations.add({ ...explainOrphan(wrong, all), part: partition.name, offset: wrong.offset })
   }
 }
 
-const placeOf = ({ batch, index }: Sent): Entry | undefined => batch.entries[index]
+const placeOf = ({ batch, index }: Sent): ObservedRecord | undefined => batch.entries[index]
 
 /** Marks batches with the same value. If too few were read, the last acknowledged count as unread, because they fit the most offsets. */
 function markAlike(candidates: readonly Sent[], read: number): void {
   for (const { batch } of candidates) batch.likeness = "alike"
-  const owed = [...new Set(candidates.map(({ batch }) => batch))].filter(
+  const required = [...new Set(candidates.map(({ batch }) => batch))].filter(
     (one) => one.durability === "given" && one.values.length === 1 && !one.transaction && !one.entries[0],
   )
-  for (const batch of owed.sort((a, b) => endOf(a.place) - endOf(b.place)).slice(read)) batch.likeness = "surplus"
+  for (const batch of required.sort((a, b) => endOf(a.place) - endOf(b.place)).slice(read)) batch.likeness = "surplus"
 }
 
-function own(entry: Entry, { batch, index }: Sent): void {
+function own(entry: ObservedRecord, { batch, index }: Sent): void {
   entry.batch = batch
   entry.index = index
   batch.entries[index] ??= entry
 }
 
 /** The entries without a batch, in the order in which they were shown. Beside other producers, only our own values matter. */
-function orphansOf({ log, strays, batches }: Partition, otherProducers: boolean): readonly Entry[] {
+function findOrphans({ log, strays, batches }: PartitionHistory, otherProducers: boolean): readonly ObservedRecord[] {
   const ours = otherProducers
     ? new Set(batches.flatMap(({ values, entries }) => (entries[0] ? [] : values)))
     : undefined
-  const orphans: Entry[] = []
+  const orphans: ObservedRecord[] = []
   for (const entries of [strays, log.entries])
     for (const entry of entries.values())
       if (entry.batch === undefined && ours?.has(entry.value) !== false) orphans.push(entry)
   return orphans.sort((a, b) => endOf(a.by) - endOf(b.by))
 }
 
-function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown>): readonly Sent[] {
+function findRecords({ batches }: PartitionHistory, values: ReadonlyMap<string, unknown>): readonly Sent[] {
   const records: Sent[] = []
   for (const batch of batches)
     for (let index = 0; index < batch.values.length; index += 1)
@@ -80,7 +81,7 @@ function recordsWith({ batches }: Partition, values: ReadonlyMap<string, unknown
  * Gives each entry the record that was acknowledged at its offset, or one that may be there several times, or else the earliest
  * one that is still free.
  */
-function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undefined {
+function newMatcher(candidates: readonly Sent[]): (entry: ObservedRecord) => Sent | undefined {
   const byOffset = new Map<number, Sent>()
   for (const one of candidates.toReversed()) if (isPinned(one.batch)) byOffset.set(one.batch.claimed + one.index, one)
   const repeated = candidates.find(({ batch }) => batch.mayRepeat)
@@ -93,7 +94,7 @@ function newMatcher(candidates: readonly Sent[]): (entry: Entry) => Sent | undef
 }
 
 /** Why none of the requests with the value of an entry can have written it. */
-function withoutOrigin(entry: Entry, all: readonly Sent[]): Omit<Blame, "part"> {
+function explainOrphan(entry: ObservedRecord, all: readonly Sent[]): Omit<KafkaViolation, "part"> {
   const { by, read } = entry
   const property = "consumers-read-what-was-sent"
   const [first] = all

@@ -1,25 +1,27 @@
 import { groupBy } from "../../../../../support/collections.ts"
-import { type Batch, isAborted, isCommitted, isRefused } from "../facts.ts"
-import type { Offsets } from "../groups.ts"
-import type { Cluster } from "../partition.ts"
+import { isAborted, isCommitted, isRefused, type ObservedBatch } from "../facts.ts"
+import type { ObservedGroupOffsets } from "../groups.ts"
+import type { KafkaCheckerState } from "../partition.ts"
 import type { SortedLog } from "./sorted.ts"
 
 const property = "processed-once"
 
 /** The requests that name an input, by the partition of that input. Outside transactions, Kafka guarantees nothing of them. */
-export const outputsIn = ({ partitions }: Cluster): ReadonlyMap<string | undefined, readonly Batch[]> =>
+export const groupOutputs = ({
+  partitions,
+}: KafkaCheckerState): ReadonlyMap<string | undefined, readonly ObservedBatch[]> =>
   groupBy(
     [...partitions.values()].flatMap(({ batches }) => batches.filter((one) => one.request.input && one.transaction)),
     ({ request }) => request.input?.partition,
   )
 
-const inputOf = ({ request }: Batch): number => request.input?.offset as number
+const inputOf = ({ request }: ObservedBatch): number => request.input?.offset as number
 
-const isVisible = (batch: Batch): boolean =>
+const isVisible = (batch: ObservedBatch): boolean =>
   isCommitted(batch.transaction) &&
   (batch.durability !== undefined || batch.entries.some((one) => one?.batch === batch))
 
-const mayBeVisible = (batch: Batch): boolean =>
+const mayBeVisible = (batch: ObservedBatch): boolean =>
   !isRefused(batch) && !(batch.transaction && isAborted(batch.transaction))
 
 /**
@@ -27,10 +29,10 @@ const mayBeVisible = (batch: Batch): boolean =>
  * With `reset: latest`, the group may have begun at the first input that has an output.
  */
 export function checkProcessing(
-  { blames, settings }: Cluster,
+  { violations, settings }: KafkaCheckerState,
   { partition, visible }: SortedLog,
-  outputs: readonly Batch[],
-  offsets: readonly Offsets[],
+  outputs: readonly ObservedBatch[],
+  offsets: readonly ObservedGroupOffsets[],
 ): void {
   const part = partition.name
   const byInput = groupBy(outputs, inputOf)
@@ -38,15 +40,19 @@ export function checkProcessing(
     const [first, ...others] = batches.filter(isVisible)
     const second = others.find(({ transaction }) => transaction !== first?.transaction)
     if (first === undefined || second === undefined) continue
-    blames.add({ property, part, matters: [first, second].flatMap((one) => [one.place, one.transaction?.outcome?.by]) })
+    violations.add({
+      property,
+      part,
+      matters: [first, second].flatMap((one) => [one.place, one.transaction?.outcome?.by]),
+    })
   }
   const writers = new Set(outputs.map(({ transaction }) => transaction))
   const first =
     settings.reset === "earliest"
       ? 0
       : outputs.filter(isVisible).reduce((least, one) => Math.min(least, inputOf(one)), Number.POSITIVE_INFINITY)
-  for (const { commits, told } of offsets) {
-    const final = told.findLast(({ isFinal }) => isFinal)
+  for (const { commits, fetched } of offsets) {
+    const final = fetched.findLast(({ isFinal }) => isFinal)
     if (final === undefined || !commits.some(({ transaction }) => transaction && writers.has(transaction))) continue
     const skipped = visible.find(
       ({ offset }) =>
@@ -57,7 +63,7 @@ export function checkProcessing(
     if (skipped === undefined) continue
     const aborted = byInput.get(skipped.offset)?.at(-1)
     const matters = [skipped.by, aborted?.place, aborted?.transaction?.outcome?.by, final.by]
-    blames.add({
+    violations.add({
       property,
       part,
       offset: skipped.offset,

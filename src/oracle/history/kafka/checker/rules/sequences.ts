@@ -1,5 +1,5 @@
-import { type Batch, isIdempotent, isRefused } from "../facts.ts"
-import { isOwned, type Owned } from "./order.ts"
+import { isIdempotent, isRefused, type ObservedBatch } from "../facts.ts"
+import { type AttributedRecord, isAttributed } from "./order.ts"
 import type { SortedLog } from "./sorted.ts"
 
 /** Sequence numbers begin again at 0 after the largest 32-bit number. */
@@ -11,7 +11,7 @@ interface Numbers {
   readonly sequence: number
 }
 
-const numbersOf = ({ request: { producer, sequence } }: Batch, index: number): Numbers | undefined =>
+const numbersOf = ({ request: { producer, sequence } }: ObservedBatch, index: number): Numbers | undefined =>
   producer === undefined || sequence === undefined || !isIdempotent({ producer, sequence })
     ? undefined
     : { id: producer.id, epoch: producer.epoch, sequence: (sequence + index) % sequences }
@@ -23,9 +23,12 @@ const keyOf = ({ id, epoch, sequence }: Numbers): string => `${id} ${epoch} ${se
  * producer that it does not know, it takes any. `isComplete` says that the history shows all records.
  */
 export function checkSequences(log: SortedLog, isComplete: boolean): void {
-  const { all, blames, partition } = log
+  const { all, violations, partition } = log
   if (!partition.batches.some(({ request }) => isIdempotent(request))) return
-  const lastOf = new Map<string, { readonly entry: Owned; readonly numbers: Numbers; readonly free: number }>()
+  const lastOf = new Map<
+    string,
+    { readonly entry: AttributedRecord; readonly numbers: Numbers; readonly free: number }
+  >()
   const unplaced = new Set<string>()
   for (const batch of partition.batches)
     for (const [index, entry] of batch.entries.entries()) {
@@ -44,7 +47,7 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
 
   let owned = 0
   for (const entry of all) {
-    if (!isOwned(entry)) continue
+    if (!isAttributed(entry)) continue
     /** How many offsets before this one may have a record that nobody knows to be there. */
     const free = entry.offset - owned
     owned += 1
@@ -53,15 +56,15 @@ export function checkSequences(log: SortedLog, isComplete: boolean): void {
     const last = lastOf.get(numbers.id)
     lastOf.set(numbers.id, { entry, numbers, free })
     if (last === undefined || last.entry.offset < partition.start) continue
-    const missing = missingBetween(last.numbers, numbers)
+    const missing = countMissing(last.numbers, numbers)
     if (missing >= 0 && missing <= free - last.free && (!isComplete || mayPrecede(numbers, missing))) continue
     const matters = [last.entry.batch.place, entry.batch.place, last.entry.by, entry.by]
-    blames.add({ property: "sequences-are-in-order", part: partition.name, offset: entry.offset, matters })
+    violations.add({ property: "sequences-are-in-order", part: partition.name, offset: entry.offset, matters })
   }
 }
 
 /** How many records must lie between two of one producer. Negative where the second cannot follow the first. */
-function missingBetween(first: Numbers, second: Numbers): number {
+function countMissing(first: Numbers, second: Numbers): number {
   if (first.epoch !== second.epoch) return second.epoch > first.epoch ? second.sequence : -1
   const ahead = (second.sequence - first.sequence + sequences) % sequences
   return ahead > sequences / 2 ? -1 : ahead - 1

@@ -1,30 +1,30 @@
-import type { Blames } from "../blames.ts"
-import { type Entry, type Isolation, isCommitted, type Log } from "../facts.ts"
-import type { Partition } from "../partition.ts"
+import type { KafkaViolations } from "../blames.ts"
+import { isCommitted, type ObservedLog, type ObservedRecord, type RecordedIsolation } from "../facts.ts"
+import type { PartitionHistory } from "../partition.ts"
 
 /** A log, once all lines are read and each record has its batch. */
-export interface SortedLog extends Log {
-  readonly partition: Partition
-  readonly blames: Blames
+export interface SortedLog extends ObservedLog {
+  readonly partition: PartitionHistory
+  readonly violations: KafkaViolations
   /** By offset: all entries, and those that read_committed must show. */
-  readonly all: readonly Entry[]
-  readonly visible: readonly Entry[]
+  readonly all: readonly ObservedRecord[]
+  readonly visible: readonly ObservedRecord[]
 }
 
-export function sortedLog(partition: Partition, blames: Blames, mayBeAborted: boolean): SortedLog {
+export function sortLog(partition: PartitionHistory, violations: KafkaViolations, mayBeAborted: boolean): SortedLog {
   const { log } = partition
   const all = [...log.entries.values()].sort((a, b) => a.offset - b.offset)
-  const isVisible = ({ batch, committedRead }: Entry): boolean =>
+  const isVisible = ({ batch, committedRead }: ObservedRecord): boolean =>
     batch === undefined ? !mayBeAborted || committedRead !== undefined : isCommitted(batch.transaction)
-  return { ...log, partition, blames, all, visible: all.filter(isVisible) }
+  return { ...log, partition, violations, all, visible: all.filter(isVisible) }
 }
 
 /** The entries that a reader must not leave out. */
-export const owedTo = ({ all, visible }: SortedLog, isolation: Isolation): readonly Entry[] =>
+export const requiredFor = ({ all, visible }: SortedLog, isolation: RecordedIsolation): readonly ObservedRecord[] =>
   isolation === "read_uncommitted" ? all : visible
 
 /** The index of the first item that fits, or the length. All items after it must fit too. */
-export function firstIndex<T>(items: readonly T[], fits: (item: T) => boolean): number {
+export function findFirstIndex<T>(items: readonly T[], fits: (item: T) => boolean): number {
   let low = 0
   let high = items.length
   while (low < high) {
@@ -36,7 +36,11 @@ export function firstIndex<T>(items: readonly T[], fits: (item: T) => boolean): 
 }
 
 /** The first of these entries that lies from one offset up to before another. */
-export function firstIn(entries: readonly Entry[], from: number, to = Number.POSITIVE_INFINITY): Entry | undefined {
-  const entry = entries[firstIndex(entries, ({ offset }) => offset >= from)]
+export function findFirstInRange(
+  entries: readonly ObservedRecord[],
+  from: number,
+  to = Number.POSITIVE_INFINITY,
+): ObservedRecord | undefined {
+  const entry = entries[findFirstIndex(entries, ({ offset }) => offset >= from)]
   return entry !== undefined && entry.offset < to ? entry : undefined
 }

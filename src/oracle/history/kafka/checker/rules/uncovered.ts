@@ -1,13 +1,13 @@
 import { formatCount } from "../../../../../support/text.ts"
 import type { LeftOut } from "../../../read/history.ts"
 import { lengthOf } from "../facts.ts"
-import type { Gathered } from "./gathered.ts"
-import { isOwedUnplaced } from "./holes.ts"
+import type { KafkaObservations } from "./gathered.ts"
+import { isRequiredUnplaced } from "./holes.ts"
 import { isUnread } from "./losses.ts"
 import type { SortedLog } from "./sorted.ts"
 
 /** What each setting keeps from being judged. */
-const excused = {
+const exemptions = {
   uncleanElection: {
     what: "lost records and offsets, and the order of records",
     why: "With uncleanElection, a new leader may lack any of them.",
@@ -29,16 +29,16 @@ const excused = {
 
 /** Notes what the rules could not check. */
 export function noteUncovered(
-  { cluster: { settings, notes }, transactions, consumers, offsets }: Gathered,
+  { cluster: { settings, notes }, transactions, consumers, offsets }: KafkaObservations,
   logs: readonly SortedLog[],
   mayVanish: boolean,
 ): void {
   for (const name of ["uncleanElection", "retries", "otherProducers"] as const)
-    if (settings[name]) notes.add(excused[name])
+    if (settings[name]) notes.add(exemptions[name])
   if (settings.retries && offsets.some(({ commits }) => commits.some((one) => one.transaction === undefined)))
-    notes.add(excused.retriedCommits)
+    notes.add(exemptions.retriedCommits)
   if (transactions.withoutBegin() > 0) notes.count("withoutBegin", transactions.withoutBegin())
-  else if (mayVanish) notes.add(excused.compaction)
+  else if (mayVanish) notes.add(exemptions.compaction)
   if (settings.reset !== "earliest")
     notes.count("unknownStarts", consumers.starts.filter(({ isJudged }) => !isJudged).length)
   else
@@ -48,14 +48,14 @@ export function noteUncovered(
     )
   const unanswered: string[] = []
   for (const { partition, finals, marks, all, visible } of logs) {
-    const { name, isDoubtful, batches } = partition
-    if (isDoubtful) notes.count("deletedTopics")
+    const { name, mayBeDeleted, batches } = partition
+    if (mayBeDeleted) notes.count("deletedTopics")
     const hasTransactions = batches.some(({ transaction }) => transaction !== undefined)
     if (hasTransactions) notes.count("unknownIsolation", partition.withoutIsolation)
     notes.count("resentWithAcks1", batches.filter((one) => one.isWritten && !one.durability && one.requests > 1).length)
-    if (mayVanish || settings.uncleanElection || isDoubtful) continue
+    if (mayVanish || settings.uncleanElection || mayBeDeleted) continue
     const unread = visible.filter((entry) => isUnread(entry) && entry.offset >= partition.start).length
-    const unplaced = batches.reduce((sum, one) => sum + (isOwedUnplaced(one) ? one.values.length : 0), 0)
+    const unplaced = batches.reduce((sum, one) => sum + (isRequiredUnplaced(one) ? one.values.length : 0), 0)
     const isDense = !hasTransactions && !settings.gaps && !settings.otherProducers
     if (isDense) notes.count("holes", lengthOf({ marks }) - all.length)
     if (finals.length === 0 && notes.isFinalAwaited(name)) unanswered.push(name)

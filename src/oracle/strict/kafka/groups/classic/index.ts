@@ -1,51 +1,51 @@
 import * as fc from "fast-check"
-import type { Steps } from "../../../core/exchange.ts"
-import { command, type Feature, oneOf } from "../../../core/feature.ts"
+import type { ExchangeSteps } from "../../../core/exchange.ts"
+import { command, oneOf, type StrictFeature } from "../../../core/feature.ts"
 import { errors } from "../../../core/pattern.ts"
-import type { Joiner } from "../../operations/groups.ts"
+import type { JoiningMember } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
-import type { Sender } from "../../operations/offsets.ts"
-import { needs, type Offer, type State } from "../../state.ts"
-import { commit, memberText, nextOffset, readOffsets, refusedCommit } from "../commits.ts"
-import { type ClassicGroup, newName, pick } from "../state.ts"
+import type { RequestingMember } from "../../operations/offsets.ts"
+import { type KafkaCapabilities, requireApis, type StrictKafkaState } from "../../state.ts"
+import { commit, describeMember, nextOffset, readOffsets, sendRejectedCommit } from "../commits.ts"
+import { newName, pick, type StrictClassicGroup } from "../state.ts"
 import { deleteGroupWithMembers, describe, describeGroup, listGroups } from "./admin.ts"
 import {
-  anyGroup,
   commonProtocols,
-  grownGroup,
-  heartbeatText,
+  describeHeartbeat,
+  ensureGroup,
+  ensureSharedGroup,
+  ensureStableGroup,
+  growGroup,
   leave,
   rebalance,
   senderOf,
-  sharedGroup,
-  stableGroup,
 } from "./rebalance.ts"
 import { classicRules as rules } from "./rules.ts"
 import { actAfterLeaving, actInOldGeneration, restartStaticMember } from "./zombies.ts"
 
 const member = fc.nat(2)
 
-const mostMembers = 3
+const maxMembers = 3
 
 /** All members prefer protocols in the same order. A tie in their vote would let a static member's return change the protocol. */
 const protocols = oneOf("range roundrobin", "roundrobin", "range")
 
-const addMember = command(4, { protocols }, function* (state: State, given) {
+const addMember = command(4, { protocols }, function* (state: StrictKafkaState, given) {
   // During a rebalance, the others could finish it before the new member arrives.
-  const group = yield* state.groups.classic?.phase === "rebalancing" ? stableGroup(state) : anyGroup(state)
-  if (group === undefined || group.members.length >= mostMembers) return
+  const group = yield* state.groups.classic?.phase === "rebalancing" ? ensureStableGroup(state) : ensureGroup(state)
+  if (group === undefined || group.members.length >= maxMembers) return
   const joiner = { name: newName(state.groups, "m"), protocols: given.protocols.split(" "), note: "" }
   if (commonProtocols([joiner, ...group.members]).length > 0) yield* rebalance(state, group, joiner)
 })
 
-const joinAgain = command(2, { member }, function* (state: State, given) {
-  const group = yield* anyGroup(state)
+const joinAgain = command(2, { member }, function* (state: StrictKafkaState, given) {
+  const group = yield* ensureGroup(state)
   const joiner = group && pick(group.members, given.member)
   if (group !== undefined && joiner !== undefined) yield* rebalance(state, group, joiner)
 })
 
-const joinWithOtherProtocol = command(1, {}, function* (state: State) {
-  const group = yield* stableGroup(state)
+const joinWithOtherProtocol = command(1, {}, function* (state: StrictKafkaState) {
+  const group = yield* ensureStableGroup(state)
   if (group === undefined) return
   const joiner = { name: newName(state.groups, "m"), protocols: ["sticky"], note: "v0" }
   yield* ask(
@@ -59,28 +59,28 @@ const joinWithOtherProtocol = command(1, {}, function* (state: State) {
   )
 })
 
-const syncGroup = command(3, { isLeaderFirst: fc.boolean() }, function* (state: State, { isLeaderFirst }) {
-  yield* stableGroup(state, isLeaderFirst)
+const syncGroup = command(3, { isLeaderFirst: fc.boolean() }, function* (state: StrictKafkaState, { isLeaderFirst }) {
+  yield* ensureStableGroup(state, isLeaderFirst)
 })
 
-const heartbeat = command(2, { member }, function* (state: State, given) {
-  const group = yield* stableGroup(state)
+const heartbeat = command(2, { member }, function* (state: StrictKafkaState, given) {
+  const group = yield* ensureStableGroup(state)
   const one = group && pick(group.members, given.member)
   if (group === undefined || one === undefined) return
   const request = { group: group.name, member: senderOf(group, one) }
   const expect = [[rules["heartbeats-are-accepted"], {}]] as const
-  yield* ask("heartbeat", request, { says: heartbeatText(group, request.member), expect })
+  yield* ask("heartbeat", request, { says: describeHeartbeat(group, request.member), expect })
 })
 
 /** A member that stays learns that another one has left. */
-function* noticeRebalance(group: ClassicGroup, stays: Sender): Steps {
+function* noticeRebalance(group: StrictClassicGroup, stays: RequestingMember): ExchangeSteps {
   const refusal = { error: "REBALANCE_IN_PROGRESS" }
   const { name, protocol } = group
   yield* ask(
     "heartbeat",
     { group: name, member: stays },
     {
-      says: heartbeatText(group, stays),
+      says: describeHeartbeat(group, stays),
       expect: [[rules["heartbeats-announce-a-rebalance"], refusal]],
       mayLag: true,
       writes: true,
@@ -90,14 +90,14 @@ function* noticeRebalance(group: ClassicGroup, stays: Sender): Steps {
     "syncGroup",
     { group: name, protocol, members: [stays] },
     {
-      says: `${memberText(stays)} syncs group ${name} in generation ${stays.epoch}`,
+      says: `${describeMember(stays)} syncs group ${name} in generation ${stays.epoch}`,
       expect: [[rules["rebalances-refuse-a-sync"], refusal]],
     },
   )
 }
 
-const removeMember = command(3, { member, commits: fc.boolean() }, function* (state: State, given) {
-  const group = yield* sharedGroup(state)
+const removeMember = command(3, { member, commits: fc.boolean() }, function* (state: StrictKafkaState, given) {
+  const group = yield* ensureSharedGroup(state)
   const leaver = group && pick(group.members, given.member)
   const stays = group && pick(group.members, given.member + 1)
   if (group === undefined || leaver === undefined || stays === undefined) return
@@ -106,7 +106,7 @@ const removeMember = command(3, { member, commits: fc.boolean() }, function* (st
   if (given.commits) yield* commitAs(state, group, stays)
 })
 
-const emptyGroup = command(1, {}, function* (state: State) {
+const emptyGroup = command(1, {}, function* (state: StrictKafkaState) {
   const group = state.groups.classic
   if (group === undefined) return
   for (const leaver of group.members) yield* leave(group, leaver)
@@ -119,17 +119,17 @@ const emptyGroup = command(1, {}, function* (state: State) {
  * A rebalance waits for the longest timeout among its members, and the members must sync within that time too. So the short timeout
  * counts only once the other member has left, and no slow machine can miss it.
  */
-const missRebalance = command(1, {}, function* (state: State) {
+const missRebalance = command(1, {}, function* (state: StrictKafkaState) {
   if ((state.offer.versions.JoinGroup?.[1] ?? 0) < 1) return
   if (state.groups.classic?.members.length !== 1) state.groups.classic = undefined
-  const group = yield* grownGroup(state, { rebalanceTimeout: 50 })
+  const group = yield* growGroup(state, { rebalanceTimeout: 50 })
   const [absent, other] = group?.members ?? []
   if (group === undefined || absent === undefined || other === undefined) return
   state.groups.classic = undefined
   yield* leave(group, other)
   const request = { group: group.name, member: senderOf(group, absent) }
   yield* ask("heartbeat", request, {
-    says: `${heartbeatText(group, request.member)}, and does not join again`,
+    says: `${describeHeartbeat(group, request.member)}, and does not join again`,
     expect: [[rules["absent-members-are-dropped"], ...errors("UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION")]],
     mayLag: true,
   })
@@ -141,23 +141,23 @@ const commitRules = {
   joined: [rules["commits-wait-for-the-assignment"], { error: "REBALANCE_IN_PROGRESS" }],
 } as const
 
-function* commitAs(state: State, group: ClassicGroup, one: Joiner): Steps {
+function* commitAs(state: StrictKafkaState, group: StrictClassicGroup, one: JoiningMember): ExchangeSteps {
   if (state.partitions === undefined) return
   const request = { group: group.name, offsets: [nextOffset(state, group.name, 0)], member: senderOf(group, one) }
   yield* commit(state, request, [commitRules[group.phase]], ` in generation ${group.generation}`)
   yield* readOffsets(state, { group: group.name })
 }
 
-const commitAsMember = command(4, { member }, function* (state: State, given) {
-  const group = yield* anyGroup(state)
+const commitAsMember = command(4, { member }, function* (state: StrictKafkaState, given) {
+  const group = yield* ensureGroup(state)
   const one = group && pick(group.members, given.member)
   if (group !== undefined && one !== undefined) yield* commitAs(state, group, one)
 })
 
-const commitAsOutsider = command(1, {}, function* (state: State) {
-  const group = yield* stableGroup(state)
+const commitAsOutsider = command(1, {}, function* (state: StrictKafkaState) {
+  const group = yield* ensureStableGroup(state)
   if (group === undefined || state.partitions === undefined) return
-  yield* refusedCommit(
+  yield* sendRejectedCommit(
     state,
     { group: group.name, offsets: [nextOffset(state, group.name, 0)] },
     [[rules["outsiders-cannot-commit"], { error: "UNKNOWN_MEMBER_ID" }]],
@@ -166,7 +166,7 @@ const commitAsOutsider = command(1, {}, function* (state: State) {
 })
 
 /** Groups whose members join, and whose leader assigns the partitions. */
-export const classicGroups: Feature<State, Offer> = {
+export const classicGroups: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "classic-groups",
   rules,
   commands: {
@@ -187,5 +187,5 @@ export const classicGroups: Feature<State, Offer> = {
     "list-groups": listGroups,
     "delete-group-with-members": deleteGroupWithMembers,
   },
-  lacks: needs("FindCoordinator", "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup"),
+  lacks: requireApis("FindCoordinator", "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup"),
 }

@@ -1,31 +1,34 @@
-import type { Answer, Expectation, Steps } from "../../../core/exchange.ts"
-import { anyError, Matcher, type Pattern } from "../../../core/pattern.ts"
-import { founder, type Joiner, metadataOf, type Round } from "../../operations/groups.ts"
+import type { ExchangeSteps, RuleExpectation, StrictResponse } from "../../../core/exchange.ts"
+import { anyError, FieldMatcher, type ResponsePattern } from "../../../core/pattern.ts"
+import { firstMember, type JoiningMember, type JoinRound, metadataOf } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
-import type { Sender } from "../../operations/offsets.ts"
-import type { State } from "../../state.ts"
-import { memberText } from "../commits.ts"
-import { type ClassicGroup, newName } from "../state.ts"
+import type { RequestingMember } from "../../operations/offsets.ts"
+import type { StrictKafkaState } from "../../state.ts"
+import { describeMember } from "../commits.ts"
+import { newName, type StrictClassicGroup } from "../state.ts"
 import { classicRules as rules } from "./rules.ts"
 
 /** Undefined if the server has answered so that the model gives the group up. */
-type Reached = Steps<ClassicGroup | undefined>
+type Reached = ExchangeSteps<StrictClassicGroup | undefined>
 
 export const namesOf = (members: readonly { readonly name: string }[]): string[] => members.map(({ name }) => name)
 
-export const senderOf = ({ generation }: ClassicGroup, { name, instance }: Joiner): Sender => ({
+export const senderOf = ({ generation }: StrictClassicGroup, { name, instance }: JoiningMember): RequestingMember => ({
   name,
   instance,
   epoch: generation,
 })
 
-export const commonProtocols = (members: readonly Joiner[]): readonly string[] =>
-  founder.protocols.filter((protocol) => members.every(({ protocols }) => protocols.includes(protocol)))
+export const commonProtocols = (members: readonly JoiningMember[]): readonly string[] =>
+  firstMember.protocols.filter((protocol) => members.every(({ protocols }) => protocols.includes(protocol)))
 
 /** What must hold when these members have joined together. */
-function roundRules(members: readonly Joiner[], lastGeneration: number): readonly Expectation<Round>[] {
-  const generations = (says: string, test: (all: readonly number[]) => boolean): Pattern<Round> => ({
-    generations: new Matcher<readonly number[]>(says, [Math.max(lastGeneration, 0) + 1], test),
+function expectJoinRound(
+  members: readonly JoiningMember[],
+  lastGeneration: number,
+): readonly RuleExpectation<JoinRound>[] {
+  const generations = (says: string, test: (all: readonly number[]) => boolean): ResponsePattern<JoinRound> => ({
+    generations: new FieldMatcher<readonly number[]>(says, [Math.max(lastGeneration, 0) + 1], test),
   })
   const common = commonProtocols(members)
   const withMetadata = common.map((protocol) => ({
@@ -51,9 +54,9 @@ const single = <Value>(values: readonly Value[] = []): Value | undefined =>
 
 /** The new generation of a group, if the responses agree on one. */
 function generationOf(
-  round: Answer<Round>,
-  members: readonly Joiner[],
-): Pick<ClassicGroup, "phase" | "generation" | "leader" | "protocol" | "members"> | undefined {
+  round: StrictResponse<JoinRound>,
+  members: readonly JoiningMember[],
+): Pick<StrictClassicGroup, "phase" | "generation" | "leader" | "protocol" | "members"> | undefined {
   const generation = single(round.generations)
   const leader = single(round.leaders)
   const protocol = single(round.protocols)
@@ -64,18 +67,22 @@ function generationOf(
 }
 
 /** The run's classic group in whatever phase. */
-export function* anyGroup({ groups }: State): Reached {
+export function* ensureGroup({ groups }: StrictKafkaState): Reached {
   if (groups.classic !== undefined) return groups.classic
   const name = newName(groups, "g")
-  const says = `${founder.name} joins the new group ${name}`
-  const round = yield* ask("openGroup", { group: name }, { says, expect: roundRules([founder], -1), writes: true })
-  const first = generationOf(round, [founder])
+  const says = `${firstMember.name} joins the new group ${name}`
+  const round = yield* ask(
+    "openGroup",
+    { group: name },
+    { says, expect: expectJoinRound([firstMember], -1), writes: true },
+  )
+  const first = generationOf(round, [firstMember])
   groups.classic = first && { name, assignments: {}, ...first }
   return groups.classic
 }
 
 /** A new member joins, or an old one with new metadata. Then the others join again. */
-export function* rebalance({ groups }: State, group: ClassicGroup, joiner: Joiner): Reached {
+export function* rebalance({ groups }: StrictKafkaState, group: StrictClassicGroup, joiner: JoiningMember): Reached {
   const note = newName(groups, "v")
   const member = { ...joiner, note }
   const others = group.members.filter(({ name }) => name !== member.name).map((other) => ({ ...other, note }))
@@ -91,8 +98,8 @@ export function* rebalance({ groups }: State, group: ClassicGroup, joiner: Joine
     "joinGroup",
     { group: group.name, member, others, generation: group.generation },
     {
-      says: `${memberText(member)} joins group ${group.name} (${member.protocols.join(" or ")}, metadata ${note}${timeout})${follow}`,
-      expect: [...(others.length > 0 ? [alert] : []), ...roundRules(members, group.generation)],
+      says: `${describeMember(member)} joins group ${group.name} (${member.protocols.join(" or ")}, metadata ${note}${timeout})${follow}`,
+      expect: [...(others.length > 0 ? [alert] : []), ...expectJoinRound(members, group.generation)],
       writes: true,
     },
   )
@@ -102,7 +109,7 @@ export function* rebalance({ groups }: State, group: ClassicGroup, joiner: Joine
 }
 
 /** The leader hands out new assignments. Followers that come first must wait for it. */
-function* sync({ groups }: State, group: ClassicGroup, isLeaderFirst: boolean): Reached {
+function* sync({ groups }: StrictKafkaState, group: StrictClassicGroup, isLeaderFirst: boolean): Reached {
   const { name, leader, protocol, generation } = group
   const assignments = Object.fromEntries(group.members.map(({ name }) => [name, `share of ${name} in ${generation}`]))
   const senders = group.members.map((member) => senderOf(group, member))
@@ -130,33 +137,33 @@ function* sync({ groups }: State, group: ClassicGroup, isLeaderFirst: boolean): 
 }
 
 /** Lets the members finish a rebalance. */
-export function* stableGroup(state: State, isLeaderFirst = true): Reached {
-  let group = yield* anyGroup(state)
+export function* ensureStableGroup(state: StrictKafkaState, isLeaderFirst = true): Reached {
+  let group = yield* ensureGroup(state)
   const first = group?.members[0]
   if (group?.phase === "rebalancing" && first !== undefined) group = yield* rebalance(state, group, first)
   return group?.phase === "joined" ? yield* sync(state, group, isLeaderFirst) : group
 }
 
 /** A stable group with one more member, which supports all of its protocols. */
-export function* grownGroup(state: State, kind: Partial<Joiner> = {}): Reached {
-  const group = yield* stableGroup(state)
+export function* growGroup(state: StrictKafkaState, kind: Partial<JoiningMember> = {}): Reached {
+  const group = yield* ensureStableGroup(state)
   if (group === undefined) return undefined
-  const joiner = { name: newName(state.groups, "m"), protocols: founder.protocols, note: "", ...kind }
-  return (yield* rebalance(state, group, joiner)) && (yield* stableGroup(state))
+  const joiner = { name: newName(state.groups, "m"), protocols: firstMember.protocols, note: "", ...kind }
+  return (yield* rebalance(state, group, joiner)) && (yield* ensureStableGroup(state))
 }
 
 /** A stable group that has members left when one leaves. */
-export function* sharedGroup(state: State): Reached {
-  const group = yield* stableGroup(state)
-  return group?.members.length === 1 ? yield* grownGroup(state) : group
+export function* ensureSharedGroup(state: StrictKafkaState): Reached {
+  const group = yield* ensureStableGroup(state)
+  return group?.members.length === 1 ? yield* growGroup(state) : group
 }
 
-export function* leave(group: ClassicGroup, member: Joiner): Steps {
+export function* leave(group: StrictClassicGroup, member: JoiningMember): ExchangeSteps {
   yield* ask(
     "leaveGroup",
     { group: group.name, member: senderOf(group, member) },
     {
-      says: `${memberText(member)} leaves group ${group.name}`,
+      says: `${describeMember(member)} leaves group ${group.name}`,
       expect: [[rules["members-can-leave"], {}]],
       writes: true,
     },
@@ -165,5 +172,5 @@ export function* leave(group: ClassicGroup, member: Joiner): Steps {
   group.phase = "rebalancing"
 }
 
-export const heartbeatText = (group: ClassicGroup, member: Sender): string =>
-  `${memberText(member)} sends a heartbeat to group ${group.name} in generation ${member.epoch}`
+export const describeHeartbeat = (group: StrictClassicGroup, member: RequestingMember): string =>
+  `${describeMember(member)} sends a heartbeat to group ${group.name} in generation ${member.epoch}`

@@ -1,6 +1,6 @@
-import { convention, guarantee, named } from "../../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../../core/rule.ts"
 
-export const classicRules = named({
+export const classicRules = defineRules({
   "members-can-join": guarantee(
     "A member that shares a protocol with the group can join it",
     "Kafka's GroupCoordinator.handleJoinGroup",

@@ -1,14 +1,22 @@
 import * as fc from "fast-check"
-import type { Expectation, Steps } from "../../../core/exchange.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
 import { command, oneOf } from "../../../core/feature.ts"
 import { anyError } from "../../../core/pattern.ts"
-import type { Joiner } from "../../operations/groups.ts"
+import type { JoiningMember } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
-import type { Sender } from "../../operations/offsets.ts"
-import type { Offer, State } from "../../state.ts"
-import { memberText, nextOffset, refusedCommit } from "../commits.ts"
-import { type ClassicGroup, newName, pick } from "../state.ts"
-import { grownGroup, heartbeatText, leave, rebalance, senderOf, sharedGroup, stableGroup } from "./rebalance.ts"
+import type { RequestingMember } from "../../operations/offsets.ts"
+import type { KafkaCapabilities, StrictKafkaState } from "../../state.ts"
+import { describeMember, nextOffset, sendRejectedCommit } from "../commits.ts"
+import { newName, pick, type StrictClassicGroup } from "../state.ts"
+import {
+  describeHeartbeat,
+  ensureSharedGroup,
+  ensureStableGroup,
+  growGroup,
+  leave,
+  rebalance,
+  senderOf,
+} from "./rebalance.ts"
 import { classicRules as rules } from "./rules.ts"
 
 const takes = { member: fc.nat(2), request: oneOf("heartbeat", "sync", "commit", "commit") }
@@ -22,58 +30,63 @@ const refusals = {
 } as const
 
 /** A member that has lost its place in a stable group acts as if it still had it. */
-function* haunt(
-  state: State,
-  group: ClassicGroup,
-  member: Sender,
+function* sendAsZombie(
+  state: StrictKafkaState,
+  group: StrictClassicGroup,
+  member: RequestingMember,
   request: Request,
   why: keyof typeof refusals,
-): Steps {
+): ExchangeSteps {
   const error = refusals[why]
-  const expect: readonly Expectation<object>[] = [
+  const expect: readonly RuleExpectation<object>[] = [
     [rules[request === "commit" ? "zombies-cannot-commit" : "zombies-are-refused"], anyError(error)],
     [rules[why], { error }],
   ]
   const { name, protocol } = group
   const inGeneration = ` in generation ${member.epoch}`
   if (request === "heartbeat")
-    yield* ask("heartbeat", { group: name, member }, { says: heartbeatText(group, member), expect, writes: true })
+    yield* ask("heartbeat", { group: name, member }, { says: describeHeartbeat(group, member), expect, writes: true })
   else if (request === "sync") {
-    const says = `${memberText(member)} syncs group ${name}${inGeneration}`
+    const says = `${describeMember(member)} syncs group ${name}${inGeneration}`
     yield* ask("syncGroup", { group: name, protocol, members: [member] }, { says, expect, writes: true })
   } else if (state.partitions !== undefined)
-    yield* refusedCommit(state, { group: name, offsets: [nextOffset(state, name, 0)], member }, expect, inGeneration)
+    yield* sendRejectedCommit(
+      state,
+      { group: name, offsets: [nextOffset(state, name, 0)], member },
+      expect,
+      inGeneration,
+    )
 }
 
-export const actInOldGeneration = command(2, takes, function* (state: State, given) {
-  const before = yield* stableGroup(state)
+export const actInOldGeneration = command(2, takes, function* (state: StrictKafkaState, given) {
+  const before = yield* ensureStableGroup(state)
   const member = before && pick(before.members, given.member)
   if (before === undefined || member === undefined) return
   const zombie = senderOf(before, member)
-  const group = (yield* rebalance(state, before, member)) && (yield* stableGroup(state))
-  if (group !== undefined) yield* haunt(state, group, zombie, given.request, "old-generations-are-illegal")
+  const group = (yield* rebalance(state, before, member)) && (yield* ensureStableGroup(state))
+  if (group !== undefined) yield* sendAsZombie(state, group, zombie, given.request, "old-generations-are-illegal")
 })
 
-export const actAfterLeaving = command(2, takes, function* (state: State, given) {
-  let group = yield* sharedGroup(state)
+export const actAfterLeaving = command(2, takes, function* (state: StrictKafkaState, given) {
+  let group = yield* ensureSharedGroup(state)
   const member = group && pick(group.members, given.member)
   if (group === undefined || member === undefined) return
   yield* leave(group, member)
-  group = yield* stableGroup(state)
+  group = yield* ensureStableGroup(state)
   // It knows the current generation, so only its id can give it away.
   if (group !== undefined)
-    yield* haunt(state, group, senderOf(group, member), given.request, "former-members-are-unknown")
+    yield* sendAsZombie(state, group, senderOf(group, member), given.request, "former-members-are-unknown")
 })
 
-const hasStaticMembers = ({ versions }: Offer): boolean =>
+const hasStaticMembers = ({ versions }: KafkaCapabilities): boolean =>
   Object.entries({ JoinGroup: 5, SyncGroup: 3, Heartbeat: 3, LeaveGroup: 3 }).every(
     ([api, since]) => (versions[api]?.[1] ?? 0) >= since,
   )
 
-const isStatic = ({ instance }: Joiner): boolean => instance !== undefined
+const isStatic = ({ instance }: JoiningMember): boolean => instance !== undefined
 
 /** A new process with the instance id of `old` takes its place and its assignment. */
-function* replace(state: State, group: ClassicGroup, old: Joiner): Steps {
+function* replace(state: StrictKafkaState, group: StrictClassicGroup, old: JoiningMember): ExchangeSteps {
   const { name, generation, protocol } = group
   const member = { ...old, name: newName(state.groups, "m") }
   const others = group.members.filter((other) => other !== old)
@@ -81,7 +94,7 @@ function* replace(state: State, group: ClassicGroup, old: Joiner): Steps {
     "joinGroup",
     { group: name, member, others, generation },
     {
-      says: `${old.name} restarts, and joins group ${name} as ${memberText(member)} without a member id`,
+      says: `${old.name} restarts, and joins group ${name} as ${describeMember(member)} without a member id`,
       expect: [[rules["static-members-return-quietly"], { generations: [generation] }]],
       writes: true,
     },
@@ -93,19 +106,23 @@ function* replace(state: State, group: ClassicGroup, old: Joiner): Steps {
     "syncGroup",
     { group: name, protocol, members: [senderOf(group, member)] },
     {
-      says: `${memberText(member)} syncs group ${name} in generation ${generation}`,
+      says: `${describeMember(member)} syncs group ${name} in generation ${generation}`,
       expect: [[rules["members-get-their-own-assignment"], { assignments: { [member.name]: share } }]],
       writes: true,
     },
   )
 }
 
-export const restartStaticMember = command(2, { request: takes.request }, function* (state: State, { request }) {
-  if (!hasStaticMembers(state.offer)) return
-  let group = yield* stableGroup(state)
-  if (group?.members.some(isStatic) === false) group = yield* grownGroup(state, { instance: "i1" })
-  const old = group?.members.find(isStatic)
-  if (group === undefined || old === undefined) return
-  yield* replace(state, group, old)
-  yield* haunt(state, group, senderOf(group, old), request, "replaced-instances-are-fenced")
-})
+export const restartStaticMember = command(
+  2,
+  { request: takes.request },
+  function* (state: StrictKafkaState, { request }) {
+    if (!hasStaticMembers(state.offer)) return
+    let group = yield* ensureStableGroup(state)
+    if (group?.members.some(isStatic) === false) group = yield* growGroup(state, { instance: "i1" })
+    const old = group?.members.find(isStatic)
+    if (group === undefined || old === undefined) return
+    yield* replace(state, group, old)
+    yield* sendAsZombie(state, group, senderOf(group, old), request, "replaced-instances-are-fenced")
+  },
+)

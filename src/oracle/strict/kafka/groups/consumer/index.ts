@@ -1,33 +1,33 @@
 import * as fc from "fast-check"
-import { command, type Feature } from "../../../core/feature.ts"
+import { command, type StrictFeature } from "../../../core/feature.ts"
 import { ask } from "../../operations/index.ts"
-import { needs, type Offer, type State } from "../../state.ts"
+import { type KafkaCapabilities, requireApis, type StrictKafkaState } from "../../state.ts"
 import { commit, nextOffset, readOffsets } from "../commits.ts"
-import { currentGroup, join, leave, mostMembers, ofMember } from "./membership.ts"
-import { heartbeats, reconcile } from "./reconcile.ts"
+import { ensureConsumerGroup, join, leave, maxMembers, memberCommand } from "./membership.ts"
+import { reconcile, sendHeartbeats } from "./reconcile.ts"
 import { consumerRules as rules } from "./rules.ts"
 import { commitAfterLeaving, commitInWrongEpoch, heartbeatAfterLeaving, heartbeatInWrongEpoch } from "./zombies.ts"
 
-const addConsumer = ofMember(5, function* (state, group) {
-  if (group.members.length < mostMembers) yield* join(state, group)
+const addConsumer = memberCommand(5, function* (state, group) {
+  if (group.members.length < maxMembers) yield* join(state, group)
 })
 
-const consumerHeartbeat = ofMember(3, (state, group, member) => heartbeats(state, group, [member]))
+const consumerHeartbeat = memberCommand(3, (state, group, member) => sendHeartbeats(state, group, [member]))
 
 /** Kafka computes a new assignment at most once a second (group.consumer.assignment.interval.ms), so few runs wait twice. */
-const awaitAssignment = command(4, { luck: fc.nat(19) }, function* (state: State, { luck }) {
+const awaitAssignment = command(4, { luck: fc.nat(19) }, function* (state: StrictKafkaState, { luck }) {
   const { groups } = state
   if (groups.consumers === undefined || (groups.hasWaited && luck < 19)) return
-  const group = yield* currentGroup(state)
+  const group = yield* ensureConsumerGroup(state)
   if (group === undefined) return
   const { epoch } = group
   yield* reconcile(state, group)
   groups.hasWaited ||= group.epoch > epoch
 })
 
-const removeConsumer = ofMember(2, (state, group, member) => leave(state, group, member))
+const removeConsumer = memberCommand(2, (state, group, member) => leave(state, group, member))
 
-const commitAsConsumer = ofMember(3, function* (state, { name: group }, { name, epoch, partitions: [own] }) {
+const commitAsConsumer = memberCommand(3, function* (state, { name: group }, { name, epoch, partitions: [own] }) {
   if (own === undefined) return
   const request = { group, offsets: [nextOffset(state, group, own)], member: { name, epoch } }
   yield* commit(state, request, [[rules["consumers-can-commit"], {}]], ` in epoch ${epoch}`)
@@ -35,7 +35,7 @@ const commitAsConsumer = ofMember(3, function* (state, { name: group }, { name, 
 })
 
 /** Kafka 4.4 also lists the partitions that a member has yet to revoke. */
-const describeConsumers = ofMember(2, function* (_, { name: group, members, held }) {
+const describeConsumers = memberCommand(2, function* (_, { name: group, members, held }) {
   const consumers = members.toSorted((a, b) => a.name.localeCompare(b.name, "en"))
   const withHeld = consumers.map((member) => ({
     ...member,
@@ -46,17 +46,17 @@ const describeConsumers = ofMember(2, function* (_, { name: group, members, held
 })
 
 /** Kafka 3.9 lists version 0 of the API and refuses it. A server that has features such as Kafka's must have this one on. */
-function lacks(offer: Offer): string | undefined {
+function lacks(offer: KafkaCapabilities): string | undefined {
   const { versions, levels } = offer
   const isOff = levels["metadata.version"] !== undefined || versions.ConsumerGroupHeartbeat?.[1] === 0
-  const missing = needs("FindCoordinator", "ConsumerGroupHeartbeat")(offer)
+  const missing = requireApis("FindCoordinator", "ConsumerGroupHeartbeat")(offer)
   if (missing === undefined && offer.isConsumerProtocolOff === true)
     return "consumer in group.coordinator.rebalance.protocols"
   return missing ?? (isOff && !levels["group.version"] ? "group.version 1" : undefined)
 }
 
 /** Groups of KIP-848, whose coordinator assigns the partitions. */
-export const consumerGroups: Feature<State, Offer> = {
+export const consumerGroups: StrictFeature<StrictKafkaState, KafkaCapabilities> = {
   name: "consumer-groups",
   rules,
   commands: {

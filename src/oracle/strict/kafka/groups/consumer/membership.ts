@@ -1,27 +1,27 @@
 import * as fc from "fast-check"
-import type { Expectation, Steps } from "../../../core/exchange.ts"
-import { type Command, command } from "../../../core/feature.ts"
-import type { Consumer } from "../../operations/groups.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
+import { command, type StrictCommand } from "../../../core/feature.ts"
+import type { ConsumerAssignment } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
-import type { State } from "../../state.ts"
-import { type ConsumerGroup, newName, pick } from "../state.ts"
-import { heartbeats, reconcile } from "./reconcile.ts"
+import type { StrictKafkaState } from "../../state.ts"
+import { newName, pick, type StrictConsumerGroup } from "../state.ts"
+import { reconcile, sendHeartbeats } from "./reconcile.ts"
 import { consumerRules as rules } from "./rules.ts"
 
-export const mostMembers = 3
+export const maxMembers = 3
 
-export function* join(state: State, group: ConsumerGroup): Steps {
+export function* join(state: StrictKafkaState, group: StrictConsumerGroup): ExchangeSteps {
   group.due = group.epoch + 1
-  yield* heartbeats(state, group, [{ name: newName(state.groups, "m"), epoch: 0, partitions: [] }])
+  yield* sendHeartbeats(state, group, [{ name: newName(state.groups, "m"), epoch: 0, partitions: [] }])
 }
 
 /** A member leaves. If it is the only one, another one joins first. */
 export function* leave(
-  state: State,
-  group: ConsumerGroup,
-  { name }: Consumer,
-  expect: readonly Expectation<object>[] = [[rules["consumer-heartbeats-are-accepted"], {}]],
-): Steps {
+  state: StrictKafkaState,
+  group: StrictConsumerGroup,
+  { name }: ConsumerAssignment,
+  expect: readonly RuleExpectation<object>[] = [[rules["consumer-heartbeats-are-accepted"], {}]],
+): ExchangeSteps {
   if (group.members.length === 1) yield* join(state, group)
   const request = { group: group.name, consumers: [{ name, epoch: -1, partitions: [] }] }
   yield* ask("consumerHeartbeats", request, { says: `${name} leaves group ${group.name}`, expect, writes: true })
@@ -30,7 +30,7 @@ export function* leave(
 }
 
 /** The run's group. A new one has one member, which owns all partitions. */
-export function* currentGroup(state: State): Steps<ConsumerGroup | undefined> {
+export function* ensureConsumerGroup(state: StrictKafkaState): ExchangeSteps<StrictConsumerGroup | undefined> {
   const { groups, partitions: [reads] = [] } = state
   if (reads === undefined) return undefined
   if (groups.consumers?.reads === reads) return groups.consumers
@@ -42,13 +42,13 @@ export function* currentGroup(state: State): Steps<ConsumerGroup | undefined> {
 }
 
 /** A command for one member of the run's group. */
-export function ofMember(
+export function memberCommand(
   weight: number,
-  play: (state: State, group: ConsumerGroup, member: Consumer) => Steps,
-): Command<State> {
-  return command(weight, { member: fc.nat(mostMembers - 1) }, function* (state: State, given) {
-    const group = yield* currentGroup(state)
+  run: (state: StrictKafkaState, group: StrictConsumerGroup, member: ConsumerAssignment) => ExchangeSteps,
+): StrictCommand<StrictKafkaState> {
+  return command(weight, { member: fc.nat(maxMembers - 1) }, function* (state: StrictKafkaState, given) {
+    const group = yield* ensureConsumerGroup(state)
     const member = group && pick(group.members, given.member)
-    if (group !== undefined && member !== undefined) yield* play(state, group, member)
+    if (group !== undefined && member !== undefined) yield* run(state, group, member)
   })
 }

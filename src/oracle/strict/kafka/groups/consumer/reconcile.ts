@@ -1,38 +1,43 @@
 import { isDeepStrictEqual } from "node:util"
-import type { Expectation, Steps } from "../../../core/exchange.ts"
-import { Matcher, matches, type Pattern } from "../../../core/pattern.ts"
-import type { Rule } from "../../../core/rule.ts"
-import type { Consumer } from "../../operations/groups.ts"
+import type { ExchangeSteps, RuleExpectation } from "../../../core/exchange.ts"
+import { FieldMatcher, matches, type ResponsePattern } from "../../../core/pattern.ts"
+import type { StrictRule } from "../../../core/rule.ts"
+import type { ConsumerAssignment } from "../../operations/groups.ts"
 import { ask } from "../../operations/index.ts"
-import type { State } from "../../state.ts"
+import type { StrictKafkaState } from "../../state.ts"
 import { partitionNumbers } from "../commits.ts"
-import type { ConsumerGroup } from "../state.ts"
+import type { StrictConsumerGroup } from "../state.ts"
 import { consumerRules as rules } from "./rules.ts"
 
-type Consumers = readonly Consumer[]
+type Consumers = readonly ConsumerAssignment[]
 
 /** A group that needs more changes than this does not come to rest. */
-const mostChanges = 20
+const maxChanges = 20
 
-const ownerless = (state: State, owners: Consumers): readonly number[] =>
+const findUnowned = (state: StrictKafkaState, owners: Consumers): readonly number[] =>
   partitionNumbers(state).filter((partition) => !owners.some(({ partitions }) => partitions.includes(partition)))
 
 /** The members that send nothing in this request, with all that they may still be reading. */
-const bystanders = (group: ConsumerGroup, senders: Consumers): Consumers =>
+const bystanders = (group: StrictConsumerGroup, senders: Consumers): Consumers =>
   group.members
     .filter(({ name }) => !senders.some((sender) => sender.name === name))
     .map((member) => ({ ...member, partitions: [...member.partitions, ...(group.held.get(member.name) ?? [])] }))
 
 /** Whether each response gives only partitions that no other member holds. */
-function hasOneOwnerEach(state: State, group: ConsumerGroup, senders: Consumers, answers: Consumers): boolean {
-  const all = [...bystanders(group, senders), ...senders, ...answers]
-  return answers.every(({ name, partitions }) => {
+function hasOneOwnerEach(
+  state: StrictKafkaState,
+  group: StrictConsumerGroup,
+  senders: Consumers,
+  responses: Consumers,
+): boolean {
+  const all = [...bystanders(group, senders), ...senders, ...responses]
+  return responses.every(({ name, partitions }) => {
     const others = all.filter((other) => other.name !== name)
-    return partitions.every((partition) => ownerless(state, others).includes(partition))
+    return partitions.every((partition) => findUnowned(state, others).includes(partition))
   })
 }
 
-function heartbeatsText(group: ConsumerGroup, senders: Consumers): string {
+function describeHeartbeats(group: StrictConsumerGroup, senders: Consumers): string {
   const texts = senders.map(({ name, epoch, partitions }) =>
     epoch === 0 ? `${name} joins with epoch 0` : `${name} in epoch ${epoch} owns [${partitions.join(", ")}]`,
   )
@@ -41,36 +46,44 @@ function heartbeatsText(group: ConsumerGroup, senders: Consumers): string {
 
 /** Something that must come true if the heartbeats are sent for long enough. */
 interface Goal {
-  readonly rule: Rule
+  readonly rule: StrictRule
   readonly says: string
-  isMetBy(answers: Consumers): boolean
+  isMetBy(responses: Consumers): boolean
 }
 
 /** Some members report what they own. Any assignment is right that gives no partition to two of them. */
-export function* heartbeats(state: State, group: ConsumerGroup, senders: Consumers, goal?: Goal): Steps {
-  const free = ownerless(state, [...bystanders(group, senders), ...senders])
+export function* sendHeartbeats(
+  state: StrictKafkaState,
+  group: StrictConsumerGroup,
+  senders: Consumers,
+  goal?: Goal,
+): ExchangeSteps {
+  const free = findUnowned(state, [...bystanders(group, senders), ...senders])
   const example = senders.map(({ name, epoch, partitions }, index) => ({
     name,
     epoch: Math.max(epoch, group.due),
     partitions: index === 0 ? [...partitions, ...free].sort((a, b) => a - b) : partitions,
   }))
   const such = (
-    rule: Rule,
+    rule: StrictRule,
     says: string,
-    test: (answers: Consumers) => boolean,
-  ): Expectation<{ consumers: Consumers }> => [rule, { consumers: new Matcher<Consumers>(says, example, test) }]
+    test: (responses: Consumers) => boolean,
+  ): RuleExpectation<{ consumers: Consumers }> => [
+    rule,
+    { consumers: new FieldMatcher<Consumers>(says, example, test) },
+  ]
   const expect = [
     such(rules["consumer-heartbeats-are-accepted"], "with their epochs and partitions", () => true),
-    such(rules["member-epochs-never-fall"], "with epochs that did not decrease", (answers) =>
-      answers.every(({ epoch }, index) => epoch >= (senders[index]?.epoch ?? 0)),
+    such(rules["member-epochs-never-fall"], "with epochs that did not decrease", (responses) =>
+      responses.every(({ epoch }, index) => epoch >= (senders[index]?.epoch ?? 0)),
     ),
-    such(rules["partitions-have-one-owner"], "with partitions that no other member holds", (answers) =>
-      hasOneOwnerEach(state, group, senders, answers),
+    such(rules["partitions-have-one-owner"], "with partitions that no other member holds", (responses) =>
+      hasOneOwnerEach(state, group, senders, responses),
     ),
     ...(senders.some(({ epoch }) => epoch === 0)
       ? [
-          such(rules["consumers-get-an-epoch-at-once"], "with an epoch above 0", (answers) =>
-            answers.every(({ epoch }) => epoch > 0),
+          such(rules["consumers-get-an-epoch-at-once"], "with an epoch above 0", (responses) =>
+            responses.every(({ epoch }) => epoch > 0),
           ),
         ]
       : []),
@@ -79,10 +92,10 @@ export function* heartbeats(state: State, group: ConsumerGroup, senders: Consume
   const { consumers } = yield* ask(
     "consumerHeartbeats",
     { group: group.name, consumers: senders },
-    { says: heartbeatsText(group, senders), expect, writes: true, mayLag: goal?.rule ?? false },
+    { says: describeHeartbeats(group, senders), expect, writes: true, mayLag: goal?.rule ?? false },
   )
   if (consumers === undefined) return
-  const isSound = expect.every(([, right]) => matches(right as Pattern, { consumers }))
+  const isSound = expect.every(([, right]) => matches(right as ResponsePattern, { consumers }))
   if (!isSound) state.groups.consumers = undefined
   for (const { name, partitions } of senders) group.held.set(name, partitions)
   group.members = [...new Map([...group.members, ...consumers].map((one) => [one.name, one])).values()]
@@ -90,7 +103,7 @@ export function* heartbeats(state: State, group: ConsumerGroup, senders: Consume
 }
 
 /** A member that was asked to revoke partitions, as it reports itself until it has done so. */
-function slowMember({ members, held }: ConsumerGroup): Consumer | undefined {
+function findRevokingMember({ members, held }: StrictConsumerGroup): ConsumerAssignment | undefined {
   for (const member of members) {
     const partitions = held.get(member.name) ?? []
     if (partitions.some((partition) => !member.partitions.includes(partition))) return { ...member, partitions }
@@ -99,39 +112,41 @@ function slowMember({ members, held }: ConsumerGroup): Consumer | undefined {
 }
 
 /** What the members still wait for. `isLast` allows no further step on the way there. */
-function goalOf(state: State, { members, due }: ConsumerGroup, isLast: boolean): Goal | undefined {
+function findGoal(state: StrictKafkaState, { members, due }: StrictConsumerGroup, isLast: boolean): Goal | undefined {
   const goals: readonly Goal[] = [
     {
       rule: rules["every-partition-gets-an-owner"],
       says: "that eventually own all partitions",
-      isMetBy: (answers) => ownerless(state, answers).length === 0,
+      isMetBy: (responses) => findUnowned(state, responses).length === 0,
     },
     {
       rule: rules["members-reach-a-new-epoch"],
       says: `that eventually reach epoch ${due} or more`,
-      isMetBy: (answers) => answers.every(({ epoch }) => epoch >= due),
+      isMetBy: (responses) => responses.every(({ epoch }) => epoch >= due),
     },
   ]
   const goal = goals.find(({ isMetBy }) => !isMetBy(members))
-  return goal === undefined || isLast ? goal : { ...goal, isMetBy: (answers) => !isDeepStrictEqual(answers, members) }
+  return goal === undefined || isLast
+    ? goal
+    : { ...goal, isMetBy: (responses) => !isDeepStrictEqual(responses, members) }
 }
 
 /** A member takes its time to revoke, and the others ask for partitions meanwhile. */
-function* revokeSlowly(state: State, group: ConsumerGroup, slow: Consumer): Steps {
-  yield* heartbeats(state, group, [slow])
+function* revokeSlowly(state: StrictKafkaState, group: StrictConsumerGroup, slow: ConsumerAssignment): ExchangeSteps {
+  yield* sendHeartbeats(state, group, [slow])
   for (const other of group.members.filter(({ name }) => name !== slow.name))
-    if (state.groups.consumers === group) yield* heartbeats(state, group, [other])
+    if (state.groups.consumers === group) yield* sendHeartbeats(state, group, [other])
   const revoked = group.members.filter(({ name }) => name === slow.name)
-  if (state.groups.consumers === group) yield* heartbeats(state, group, revoked)
+  if (state.groups.consumers === group) yield* sendHeartbeats(state, group, revoked)
 }
 
 /** Sends heartbeats until the group is at rest. */
-export function* reconcile(state: State, group: ConsumerGroup): Steps {
-  for (let changes = 1; changes <= mostChanges && state.groups.consumers === group; changes++) {
-    const slow = slowMember(group)
-    const goal = goalOf(state, group, changes === mostChanges)
+export function* reconcile(state: StrictKafkaState, group: StrictConsumerGroup): ExchangeSteps {
+  for (let changes = 1; changes <= maxChanges && state.groups.consumers === group; changes++) {
+    const slow = findRevokingMember(group)
+    const goal = findGoal(state, group, changes === maxChanges)
     if (slow !== undefined) yield* revokeSlowly(state, group, slow)
-    else if (goal !== undefined) yield* heartbeats(state, group, group.members, goal)
+    else if (goal !== undefined) yield* sendHeartbeats(state, group, group.members, goal)
     else return
   }
 }

@@ -1,6 +1,6 @@
-import { convention, guarantee, named } from "../../../core/rule.ts"
+import { convention, defineRules, guarantee } from "../../../core/rule.ts"
 
-export const consumerRules = named({
+export const consumerRules = defineRules({
   "consumer-heartbeats-are-accepted": guarantee(
     "A consumer can join, send heartbeats in its current epoch, and leave",
     "Kafka's GroupMetadataManager.consumerGroupHeartbeat, consumerGroupLeave",

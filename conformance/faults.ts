@@ -4,7 +4,7 @@ import type { ConcurrentWorkload, WorkloadContext } from "../src/commands/test/c
 import type { FaultRound } from "../src/commands/test/options.ts"
 import type { ServerProcesses } from "../src/real-servers/server-processes.ts"
 import { waitFor } from "../src/real-servers/waiting.ts"
-import type { History } from "../src/wire/recorder/history.ts"
+import type { HistoryRecorder } from "../src/wire/recorder/history.ts"
 
 /** `kill` ends a server at once, `stop` is a controlled shutdown, and `pause` suspends its process. */
 const kinds = ["kill", "stop", "pause"] as const
@@ -33,7 +33,7 @@ export interface Target {
 const duration = 3500
 
 /** Lets a fault happen, and undoes it. */
-async function strike(target: Target, fault: Fault, history: History): Promise<void> {
+async function strike(target: Target, fault: Fault, history: HistoryRecorder): Promise<void> {
   const [kind, role] = fault.split("-") as [(typeof kinds)[number], Role]
   const server = await waitFor(`a ${role}`, () => target.serverWith(role))
   history.note({ fault, server })
@@ -47,7 +47,7 @@ async function strike(target: Target, fault: Fault, history: History): Promise<v
 
 /** Runs the second phase of `quorate test` with these faults. `target` may wait before it names the servers to hit. */
 export async function recordPhase(
-  history: History,
+  history: HistoryRecorder,
   { seed, faults }: Recording,
   workload: (assignment: WorkloadContext) => ConcurrentWorkload,
   target: (at: FaultRound) => Promise<Target>,

@@ -1,13 +1,13 @@
 import { KafkaCluster } from "../src/real-servers/kafka-cluster.ts"
 import { quick } from "../src/real-servers/kafka-settings.ts"
 import { ZooKeeperEnsemble } from "../src/real-servers/zookeeper-ensemble.ts"
-import type { History } from "../src/wire/recorder/history.ts"
+import type { HistoryRecorder } from "../src/wire/recorder/history.ts"
 import type { Recording } from "./faults.ts"
 import { recordKafka } from "./kafka/record.ts"
 import { recordZooKeeper } from "./zookeeper/record.ts"
 
 export interface Recorder {
-  record(recording: Recording): Promise<History>
+  record(recording: Recording): Promise<HistoryRecorder>
   close(): Promise<void>
 }
 

@@ -4,8 +4,8 @@ import { KafkaCluster } from "../src/real-servers/kafka-cluster.ts"
 import { quick } from "../src/real-servers/kafka-settings.ts"
 import { waitFor } from "../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../src/real-servers/zookeeper-ensemble.ts"
-import { History } from "../src/wire/recorder/history.ts"
-import type { Partition } from "../src/wire/recorder/kafka/calls/call.ts"
+import { HistoryRecorder } from "../src/wire/recorder/history.ts"
+import type { TopicPartitionName } from "../src/wire/recorder/kafka/calls/call.ts"
 import { fetchFrom, produce } from "../src/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../src/wire/recorder/kafka/client.ts"
 import { inSync } from "./kafka/roles.ts"
@@ -14,7 +14,7 @@ import { expectSameLive, predicted } from "./survive/predictions.ts"
 let ensemble: ZooKeeperEnsemble
 let cluster: KafkaCluster
 let client: KafkaClient
-const acknowledged = new Map<Partition, string[]>()
+const acknowledged = new Map<TopicPartitionName, string[]>()
 
 beforeAll(async () => {
   ensemble = await ZooKeeperEnsemble.start(4)
@@ -22,7 +22,7 @@ beforeAll(async () => {
   cluster = await KafkaCluster.start({
     ...{ release: "kafka-3.9.1", brokers: [1, 2, 3], controllers: [], zookeeper, settings: quick },
   })
-  client = new KafkaClient(cluster, new History("kafka", {}, {}), "operator")
+  client = new KafkaClient(cluster, new HistoryRecorder("kafka", {}, {}), "operator")
   expect(await canCreate("two", 2)).toBe(true)
   expect(await canCreate("one", 1)).toBe(true)
 })
@@ -47,7 +47,7 @@ async function isPossible(seconds: number, attempt: () => Promise<boolean>): Pro
 let written = 0
 
 /** Asks every running broker, because one of them leads. */
-const canWrite = (partition: Partition, seconds = patience.forSuccess): Promise<boolean> =>
+const canWrite = (partition: TopicPartitionName, seconds = patience.forSuccess): Promise<boolean> =>
   isPossible(seconds, async () => {
     for (const broker of cluster.running) {
       written += 1

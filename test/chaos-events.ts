@@ -1,17 +1,17 @@
-import { baselineOf } from "../src/commands/chaos/judge/baseline.ts"
+import { learnBaseline } from "../src/commands/chaos/judge/baseline.ts"
 import {
-  type Ending,
-  type EventData,
-  type EventKind,
   isTopic,
+  type KafkaEventData,
+  type KafkaEventKind,
   noEvents,
+  type RunEndReason,
   sinks,
 } from "../src/commands/chaos/judge/events.ts"
-import { namesOf } from "../src/commands/chaos/judge/fields.ts"
-import { isFed, type Specification } from "../src/commands/chaos/judge/specification.ts"
-import { learntFrom, type Standing, standingOf } from "../src/commands/chaos/judge/standing.ts"
-import { verdictOf } from "../src/commands/chaos/judge/verdict.ts"
-import { setupOf } from "../src/commands/chaos/options/setup.ts"
+import { findIdCandidates } from "../src/commands/chaos/judge/fields.ts"
+import { hasInputSource, type RunSpecification } from "../src/commands/chaos/judge/specification.ts"
+import { computeRunState, type KafkaRunState, learnProfile } from "../src/commands/chaos/judge/standing.ts"
+import { decideVerdict } from "../src/commands/chaos/judge/verdict.ts"
+import { createSetup } from "../src/commands/chaos/options/setup.ts"
 import type { ChaosOptions, FaultKind } from "../src/commands/chaos/types.ts"
 
 /* Event lists for the judge of `chaos`. Each topic has one partition. */
@@ -34,7 +34,7 @@ const apply = (step: Step, draft: Draft): void => {
 }
 
 export const event =
-  <Kind extends EventKind>(kind: Kind, data: EventData[Kind]): Step =>
+  <Kind extends KafkaEventKind>(kind: Kind, data: KafkaEventData[Kind]): Step =>
   (draft) =>
     draft.events[kind].push({ ...data, at: draft.at, number: draft.number++ })
 
@@ -62,12 +62,15 @@ export function inputs(records: Records, topic = "in"): Step {
   return contents.map((content) => (draft) => {
     const place = nextPlace(draft, topic)
     const id = (hasIds && content.key) || `${topic}@${place.offset}`
-    apply(event("input", { id, topic, key: content.key, names: namesOf(content), outcome: "accepted", place }), draft)
+    apply(
+      event("input", { id, topic, key: content.key, names: findIdCandidates(content), outcome: "accepted", place }),
+      draft,
+    )
   })
 }
 
 /** An HTTP request for an item. The response may have an id that the service chose. */
-export const request = (item: string, outcome: EventData["input"]["outcome"] = "accepted", id?: string): Step =>
+export const request = (item: string, outcome: KafkaEventData["input"]["outcome"] = "accepted", id?: string): Step =>
   event("input", {
     id: `POST ${item}`,
     key: null,
@@ -87,9 +90,9 @@ export const logged = (text: string): Step => outputs(keyless(...text.split(" ")
 export const processed = (ids: string): Step =>
   ids.split(" ").map((id) => event("output", { sink: sinks.reports, slot: id, key: null, value: id, claims: id }))
 export const removed = (sink: string, position: number): Step => event("removal", { sink, slot: `${position}` })
-export const reported = (what: EventData["report"]["what"], ids: string): Step =>
+export const reported = (what: KafkaEventData["report"]["what"], ids: string): Step =>
   ids.split(" ").map((id) => event("report", { what, id, instance }))
-export const uses = (how: EventData["use"]["how"], name: string): Step => event("use", { how, name })
+export const uses = (how: KafkaEventData["use"]["how"], name: string): Step => event("use", { how, name })
 export const fetched = (from: number, to: number): Step => [uses("reads", "in"), event("fetch", offsets(from, to))]
 export const latest = (to: number): Step => event("latest", offsets(0, to))
 export const committed = (to: number, topic = "in"): Step => [
@@ -99,12 +102,15 @@ export const committed = (to: number, topic = "in"): Step => [
 export const refused = (api: string, error: string): Step => event("error", { instance, broker: 1, api, error })
 export const fault = (kind: FaultKind): Step => event("fault", { fault: { kind, at: "record", count: 1 }, lanes: [] })
 export const worked = (id: string, kind: FaultKind): Step => event("work", { id, instance, fault: kind })
-export const exited = (more: Partial<EventData["exit"]> = {}): Step =>
-  event("exit", { instance, isAsked: false, restarts: false, ...more })
+export const exited = (more: Partial<KafkaEventData["exit"]> = {}): Step =>
+  event("exit", { instance, isRequested: false, restarts: false, ...more })
 export const crashed = exited({ error: "exit code 1", restarts: true })
-export const ended = (ending: Ending): Step => event("end", { ending })
+export const ended = (ending: RunEndReason): Step => event("end", { ending })
 export const started: Step = [event("start", { instance }), event("up", { instance })]
-export const fed = (spec: Specification): Step => [event("calm", {}), isFed(spec) ? event("fed", {}) : []]
+export const endOfInput = (spec: RunSpecification): Step => [
+  event("faultsEnded", {}),
+  hasInputSource(spec) ? event("inputEnded", {}) : [],
+]
 export const after =
   (seconds: number): Step =>
   (draft) => {
@@ -117,30 +123,34 @@ export function consumed(records: Records): Step {
   return [inputs(records), fetched(0, length), committed(length)]
 }
 
-export function standingAfter(spec: Specification, ...steps: Step[]): Standing {
+export function runStateAfter(spec: RunSpecification, ...steps: Step[]): KafkaRunState {
   const events = noEvents()
   apply(steps, { events, ends: new Map(), at: 0, number: 0 })
-  return standingOf(events, spec)
+  return computeRunState(events, spec)
 }
 
 /** A whole run, which ends as `drained` unless the steps have another ending. */
-export const runOf = (spec: Specification, steps: Step): Standing =>
-  standingAfter(spec, started, steps, fed(spec), ended("drained"))
+export const runOf = (spec: RunSpecification, steps: Step): KafkaRunState =>
+  runStateAfter(spec, started, steps, endOfInput(spec), ended("drained"))
 
 /** The specification of an application from `in` to `out`, after these runs without faults. */
-export function specOf(options: ChaosOptions = {}, ...withoutFaults: Step[]): Specification {
-  const setup = setupOf(["app"], { input: "in", output: "out", ...options })
+export function specOf(options: ChaosOptions = {}, ...withoutFaults: Step[]): RunSpecification {
+  const setup = createSetup(["app"], { input: "in", output: "out", ...options })
   const [first, ...more] = withoutFaults.map((steps) => runOf(setup, steps))
-  if (setup.expect !== "baseline") return { ...setup, learnt: first && learntFrom(first) }
+  if (setup.expect !== "baseline") return { ...setup, profile: first && learnProfile(first) }
   return {
     ...setup,
     properties: setup.properties.filter((one) => one !== "at-least-once" && one !== "only-what-was-sent"),
-    learnt: first && { ...learntFrom(first), baseline: baselineOf([first, ...more], setup) },
+    profile: first && { ...learnProfile(first), baseline: learnBaseline([first, ...more], setup) },
   }
 }
 
 /** "passed", "PROPERTY: …" for a violation, or "undecided, CAUSE: …". */
-export function verdictText(run: Standing): string {
-  const { breach, doubt } = verdictOf(run)
-  return breach ? `${breach.property}: ${breach.says}` : doubt ? `undecided, ${doubt.cause}: ${doubt.says}` : "passed"
+export function verdictText(run: KafkaRunState): string {
+  const { violation, undecided } = decideVerdict(run)
+  return violation
+    ? `${violation.property}: ${violation.message}`
+    : undecided
+      ? `undecided, ${undecided.cause}: ${undecided.message}`
+      : "passed"
 }

@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { Garbled } from "../src/wire/garbled.ts"
+import { DecodeError } from "../src/wire/garbled.ts"
 
 /** Bytes that make a length or a count zero, negative, huge or endless. */
 const oddBytes = fc.oneof(fc.constantFrom(0, 0x7f, 0x80, 0xff), fc.nat(255))
@@ -16,11 +16,11 @@ export function damaged(right: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
     })
 }
 
-/** Throws each error of `read` that is no `Garbled`. */
+/** Throws each error of `read` that is no `DecodeError`. */
 export function readsOrIsGarbled(read: () => unknown): void {
   try {
     read()
   } catch (error) {
-    if (!(error instanceof Garbled)) throw error
+    if (!(error instanceof DecodeError)) throw error
   }
 }

@@ -1,14 +1,16 @@
-import { type LockData, type LockEvents, noLockEvents } from "../src/commands/chaos/locks/judge/events.ts"
+import { type LockEventData, type LockEvents, noLockEvents } from "../src/commands/chaos/locks/judge/events.ts"
 
-export type Line = { [Kind in keyof LockData]: readonly [at: number, Kind, LockData[Kind]] }[keyof LockData]
+export type Line = {
+  [Kind in keyof LockEventData]: readonly [at: number, Kind, LockEventData[Kind]]
+}[keyof LockEventData]
 
-/** The events of a run of the instances A and B, which are calm from the start. */
+/** The events of a run of the instances A and B, without a fault at the start. */
 export function lockEvents(...parts: readonly (readonly Line[])[]): LockEvents {
   const events = noLockEvents()
   const lines: Line[] = [
     [0, "start", { instance: "A" }],
     [0, "start", { instance: "B" }],
-    [0, "calm", {}],
+    [0, "faultsEnded", {}],
     ...parts.flat(),
   ]
   for (const [number, [at, kind, data]] of lines.sort(([one], [other]) => one - other).entries())
@@ -38,11 +40,14 @@ export const expires = (instance: string, at: number): Line[] => [
 ]
 
 export const fault = (from: number, to = from): Line[] => [
-  [from, "fault", { fault: { kind: "pause" }, says: "", lanes: [] }],
+  [from, "fault", { fault: { kind: "pause" }, message: "", lanes: [] }],
   [to, "recovery", { of: 0 }],
-  [to, "calm", {}],
+  [to, "faultsEnded", {}],
 ]
 
-export const sends = (instance: string, at: number, api: string, more: Partial<LockData["request"]> = {}): Line[] => [
-  [at, "request", { instance, slot: instance === "A" ? 1 : 2, hasLed: false, api, path: "/lock", ...more }],
-]
+export const sends = (
+  instance: string,
+  at: number,
+  api: string,
+  more: Partial<LockEventData["request"]> = {},
+): Line[] => [[at, "request", { instance, slot: instance === "A" ? 1 : 2, hasLed: false, api, path: "/lock", ...more }]]

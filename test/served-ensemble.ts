@@ -1,7 +1,11 @@
 import { onTestFinished } from "vitest"
 import { type EnsembleOptions, startEnsemble } from "../src/serve/index.ts"
-import { Connection, newTicket, type Ticket } from "../src/wire/zookeeper/connection.ts"
-import type { Operation } from "../src/wire/zookeeper/operations.ts"
+import {
+  newSessionCredentials,
+  type SessionCredentials,
+  ZooKeeperConnection,
+} from "../src/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../src/wire/zookeeper/operations.ts"
 import { requests } from "../src/wire/zookeeper/requests.ts"
 
 /** An ensemble that ends with its test, and clients that repeat nothing. */
@@ -13,15 +17,15 @@ export async function servedEnsemble(options: EnsembleOptions = {}) {
     host: "127.0.0.1",
     port: Number(ensemble.servers[server - 1]?.split(":")[1]),
   })
-  async function client(server = 1, asked = newTicket(30_000), lastZxid = 0) {
+  async function client(server = 1, asked = newSessionCredentials(30_000), lastZxid = 0) {
     const events: string[] = []
-    const connection = await Connection.open(
+    const connection = await ZooKeeperConnection.open(
       addressOf(server),
       { timeout: 20_000 },
       { onWatch: ({ event, path }) => events.push(`${event} ${path}`) },
     )
-    const ticket = (await connection.handshake(asked, lastZxid)) as Ticket
-    const call = (operation: Operation) => connection.send(requests.operation(operation))
+    const ticket = (await connection.handshake(asked, lastZxid)) as SessionCredentials
+    const call = (operation: ZooKeeperWireOperation) => connection.send(requests.operation(operation))
     const create = (path: string, more = {}) => call({ f: "create", path, value: "", ...more })
     return { connection, ticket, id: `0x${ticket.id?.toString(16)}`, events, call, create }
   }

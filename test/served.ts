@@ -4,9 +4,9 @@ import { onTestFinished } from "vitest"
 import { startServer } from "../src/serve/start.ts"
 import type { ClusterOptions } from "../src/serve/types.ts"
 import { errorName } from "../src/wire/kafka/errors.ts"
-import { type Api, namedVersions, type Requests, readAnswer, writeRequest } from "../src/wire/kafka/messages.ts"
-import { type Sequence, writeBatch } from "../src/wire/kafka/records.ts"
-import { framed, messagesOf } from "../src/wire/message-socket.ts"
+import { type Api, type KafkaRequests, namedVersions, readResponse, writeRequest } from "../src/wire/kafka/messages.ts"
+import { type ProducerSequence, writeBatch } from "../src/wire/kafka/records.ts"
+import { frameMessage, readMessages } from "../src/wire/message-socket.ts"
 import { parseUrl } from "../src/wire/url.ts"
 
 /** A served cluster that ends with its test, and single requests to it. Broker 1 leads `orders-0`, 2 has the groups, and 3 the transactions. */
@@ -24,8 +24,8 @@ export async function served(
   /** Undefined if the connection closes. */
   async function exchange(broker: number, message: Buffer) {
     const socket = dial(broker)
-    socket.write(framed(message))
-    const answer = await messagesOf(socket)
+    socket.write(frameMessage(message))
+    const answer = await readMessages(socket)
       .next()
       .catch(() => undefined)
     if (!socket.closed) await once(socket.destroy(), "close")
@@ -34,11 +34,11 @@ export async function served(
   async function call<A extends Api>(
     broker: number,
     api: A,
-    request: Requests[A],
+    request: KafkaRequests[A],
     version = Math.min(namedVersions[api] ?? 99, ports.offered.get(api)?.versions[1] ?? 0),
   ) {
     const answer = await exchange(broker, writeRequest(api, version, 1, request))
-    return answer && readAnswer(api, version, answer.subarray(4))
+    return answer && readResponse(api, version, answer.subarray(4))
   }
   /** The offset, the error, or `closed`. */
   async function write(
@@ -47,7 +47,7 @@ export async function served(
       broker = 1,
       acks = -1,
       timeoutMs = 600_000,
-      producer = undefined as Sequence | undefined,
+      producer = undefined as ProducerSequence | undefined,
       transactionalId = null as string | null,
     } = {},
   ) {

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { Kafka, logLevel, Partitioners } from "kafkajs"
 import { test } from "vitest"
-import { usualFaults } from "../../src/commands/chaos/catalogue.ts"
+import { defaultFaults } from "../../src/commands/chaos/catalogue.ts"
 import {
   type ApplicationContext,
   assertApplication,
@@ -91,7 +91,7 @@ test.concurrent.for([
   })
 })
 
-test.concurrent.for(usualFaults.filter((kind) => !/transaction|dependency|compact/.test(kind)))(
+test.concurrent.for(defaultFaults.filter((kind) => !/transaction|dependency|compact/.test(kind)))(
   "a correct one survives %s",
   async (kind, { expect }) => {
     const options: ChaosOptions = { ...topics, properties: ["order", "commits-catch-up"], slow: 1, outage: 1 }

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, assert, beforeAll, expect, test } from "vitest"
-import { requestOf } from "../../src/cli/chaos/request.ts"
+import { parseChaosRequest } from "../../src/cli/chaos/request.ts"
 import { type ChaosOptions, type FaultRun, runFaultPlan } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 import { startPostgres } from "./postgres.ts"
@@ -32,7 +32,7 @@ async function replay(profile: string): Promise<FaultRun> {
     env: [`SPRING_PROFILES_ACTIVE=${profile}`, `LOGGING_FILE_NAME=${log}`],
     logs: folder,
   }
-  const { command, options: given } = requestOf([], flags, assert.fail)
+  const { command, options: given } = parseChaosRequest([], flags, assert.fail)
   const options = given as ChaosOptions
   const service = command.map((word) => (word.endsWith(".jar") ? join(folder, word) : word))
   for (let attempt = 0; attempt < 8; attempt += 1) {

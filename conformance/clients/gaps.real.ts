@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { describe, expect, onTestFinished, test } from "vitest"
 import { type ServedCluster, startCluster } from "../../src/index.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { Connection } from "../../src/wire/kafka/connection.ts"
+import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { newBatch } from "../../src/wire/kafka/records/batch.ts"
 import { writeBatches } from "../../src/wire/kafka/records.ts"
 import { until } from "../../test/time.ts"
@@ -29,7 +29,7 @@ async function startWithTwoBatches(): Promise<ServedCluster> {
   const set = { "log.cleanup.policy": "compact" }
   const cluster = await startCluster({ brokers: 1, kafka: "3.9.1", topics: { prices: 1 }, set })
   onTestFinished(() => cluster.stop())
-  const broker = await Connection.open({ host: "127.0.0.1", port: Number(new URL(cluster.url).port) })
+  const broker = await KafkaConnection.open({ host: "127.0.0.1", port: Number(new URL(cluster.url).port) })
   for (const keys of [["a", "b"], ["b"]]) {
     const batch = newBatch(keys.map((key) => ({ key, value: "v".repeat(1000), timestamp: Date.now() })))
     const topicData = [{ name: "prices", partitionData: [{ index: 0, records: writeBatches([batch]) }] }]

@@ -1,6 +1,6 @@
 import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
-import type { Answers, Requests } from "../../src/wire/kafka/messages.ts"
-import type { Batch } from "../../src/wire/kafka/records/batch.ts"
+import type { KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
+import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference, Exchange } from "./exchange.ts"
 import type { Release } from "./kafka.ts"
@@ -28,8 +28,8 @@ const clockToleranceMs = 600_000
 const isNow = (time: unknown): boolean => Math.abs(Date.now() - Number(time)) < clockToleranceMs
 
 /** What Kafka has returned for the partition of a difference. */
-function batchesAt({ path }: Difference, { response }: Exchange): readonly Batch[] {
-  const partitions = (response as Answers["Fetch"]).responses.flatMap((topic) => topic.partitions)
+function batchesAt({ path }: Difference, { response }: Exchange): readonly WireBatch[] {
+  const partitions = (response as KafkaResponses["Fetch"]).responses.flatMap((topic) => topic.partitions)
   const { records = null } = partitions.find((one) => path.includes(`partitions[${one.partitionIndex}]`)) ?? {}
   return readBatches(records)
 }
@@ -39,16 +39,16 @@ function isBeyondLastBatch(difference: Difference, exchange: Exchange): boolean 
   if (typeof kafka === "number") return kafka > Number(served)
   return (
     served === undefined &&
-    batchesAt(difference, exchange).every(({ lastOffset }) => lastOffset < (kafka as Batch).firstOffset)
+    batchesAt(difference, exchange).every(({ lastOffset }) => lastOffset < (kafka as WireBatch).firstOffset)
   )
 }
 
 /** The timestamps of a batch with a delete horizon are stored as distances from it, in a varying number of bytes. */
-const hasUnstableSize = ({ deleteHorizon, compression, records, firstOffset, lastOffset }: Batch): boolean =>
+const hasUnstableSize = ({ deleteHorizon, compression, records, firstOffset, lastOffset }: WireBatch): boolean =>
   deleteHorizon !== undefined || (compression !== "none" && records.length <= lastOffset - firstOffset)
 
 const isOfLoggers = ({ kafka }: Difference, { response }: Exchange): boolean =>
-  (response as Answers["DescribeConfigs"] | undefined)?.results.some(
+  (response as KafkaResponses["DescribeConfigs"] | undefined)?.results.some(
     ({ resourceType, configs }) => resourceType === 8 && configs.some((logger) => logger === kafka),
   ) ?? false
 
@@ -125,7 +125,7 @@ export const allowed: readonly Allowed[] = [
     reason: "Kafka fails with `UNKNOWN_SERVER_ERROR`. A served cluster reads one batch, or uncommitted records",
     path: /^(Fetch|ListOffsets)/,
     when: (_, { request, response }) =>
-      (request as Requests["Fetch"]).isolationLevel === 2 ||
+      (request as KafkaRequests["Fetch"]).isolationLevel === 2 ||
       collectErrors(response).some(({ error }) => error === "UNKNOWN_SERVER_ERROR"),
   },
   {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util"
-import type { Struct } from "../../src/wire/kafka/codec.ts"
+import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
 import { uuid } from "../../src/wire/kafka/fields.ts"
 import { readBatches } from "../../src/wire/kafka/records.ts"
 import type { Difference } from "./exchange.ts"
@@ -25,13 +25,15 @@ const keyFields = [
   "producerId",
 ]
 
-const isStruct = (value: unknown): value is Struct =>
+const isStruct = (value: unknown): value is MessageStruct =>
   typeof value === "object" && value !== null && !Buffer.isBuffer(value)
 
 /** Kafka shuffles the results of DeleteTopics, which can have one name several times. */
-function unshuffled(results: unknown): readonly Struct[] {
-  const idRank = ({ topicId }: Struct): number => (topicId === uuid.fallback ? 1 : 0)
-  return (results as Struct[]).toSorted((a, b) => Number(a.errorCode) - Number(b.errorCode) || idRank(a) - idRank(b))
+function unshuffled(results: unknown): readonly MessageStruct[] {
+  const idRank = ({ topicId }: MessageStruct): number => (topicId === uuid.fallback ? 1 : 0)
+  return (results as MessageStruct[]).toSorted(
+    (a, b) => Number(a.errorCode) - Number(b.errorCode) || idRank(a) - idRank(b),
+  )
 }
 
 /** Compares every field of two responses. `isForeign` tells the names that other runs have left on Kafka. */
@@ -69,7 +71,7 @@ export function differencesIn(responses: Difference, ids: Ids, isForeign: (name:
   }
 
   function byKey(side: "kafka" | "served", entries: readonly unknown[]): Map<string, unknown> {
-    const keyOf = (entry: Struct): unknown =>
+    const keyOf = (entry: MessageStruct): unknown =>
       keyFields
         .map((field) => (isId(field) ? ids.known(side, entry[field]) : entry[field]))
         .find((value) => (value ?? "") !== "")

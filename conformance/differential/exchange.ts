@@ -1,14 +1,14 @@
-import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 
 /** A request that both servers got. */
 export interface Exchange<A extends Api = Api> {
   readonly api: A
   readonly version: number
-  readonly request: Requests[A]
+  readonly request: KafkaRequests[A]
   /** Both servers still wait with their response, as they do during a rebalance. */
   isHeld: boolean
   /** Kafka's response. Undefined while it is held, and if Kafka sends none. */
-  response?: Answers[A] | undefined
+  response?: KafkaResponses[A] | undefined
   differences: readonly Difference[]
 }
 

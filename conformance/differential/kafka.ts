@@ -3,9 +3,9 @@ import { join } from "node:path"
 import { isRetriable } from "../../src/commands/test/kafka/refusal.ts"
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import { Connection } from "../../src/wire/kafka/connection.ts"
+import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 
 export const releases = ["4.4.0", "3.9.1"] as const
 export type Release = (typeof releases)[number]
@@ -51,7 +51,11 @@ export const startKafka = (release: Release): Promise<KafkaCluster> =>
   })
 
 /** A request of the test itself, whose response is not compared. */
-export async function ask<A extends Api>(server: Connection, api: A, request: Requests[A]): Promise<Answers[A]> {
+export async function ask<A extends Api>(
+  server: KafkaConnection,
+  api: A,
+  request: KafkaRequests[A],
+): Promise<KafkaResponses[A]> {
   const response = await server.call(api, request)
   if (typeof response === "string") throw new Error(`${api} got no response: ${response}`)
   return response
@@ -59,7 +63,7 @@ export async function ask<A extends Api>(server: Connection, api: A, request: Re
 
 /** Whether `startKafka` has started the broker at a port with that release. The test would delete the topics of any other. */
 export async function isTestBroker(port: number, release: Release): Promise<boolean> {
-  const kafka = await Connection.open({ host: "127.0.0.1", port }).catch(() => undefined)
+  const kafka = await KafkaConnection.open({ host: "127.0.0.1", port }).catch(() => undefined)
   if (kafka === undefined) return false
   const folder = await logDirOf(kafka).finally(() => kafka.close())
   const hasTransactionVersion = kafka.levelOf("transaction.version") > 0
@@ -67,7 +71,7 @@ export async function isTestBroker(port: number, release: Release): Promise<bool
   return isOfRelease && folder.includes("quorate-servers-")
 }
 
-async function logDirOf(kafka: Connection): Promise<string> {
+async function logDirOf(kafka: KafkaConnection): Promise<string> {
   const resources = [{ resourceType: 4, resourceName: "1", configurationKeys: ["log.dirs"] }]
   return `${(await ask(kafka, "DescribeConfigs", { resources })).results[0]?.configs[0]?.value}`
 }
@@ -75,7 +79,7 @@ async function logDirOf(kafka: Connection): Promise<string> {
 const often = { pause: 1 }
 
 /** Makes a server create its internal topics, and waits until it has loaded them and has producer ids. */
-export async function awaitCoordinators(server: Connection): Promise<void> {
+export async function awaitCoordinators(server: KafkaConnection): Promise<void> {
   const key = "nobody"
   const isReady = async (): Promise<boolean> => {
     for (const keyType of [0, 1]) await ask(server, "FindCoordinator", { keyType, coordinatorKeys: [key] })
@@ -88,7 +92,7 @@ export async function awaitCoordinators(server: Connection): Promise<void> {
 }
 
 /** Kafka responds to EndTxn before it writes the markers. */
-export async function awaitMarkers(kafka: Connection, id: string): Promise<void> {
+export async function awaitMarkers(kafka: KafkaConnection, id: string): Promise<void> {
   const isComplete = async (): Promise<boolean> => {
     const { transactionStates } = await ask(kafka, "DescribeTransactions", { transactionalIds: [id] })
     return !transactionStates[0]?.transactionState.startsWith("Prepare")
@@ -97,7 +101,7 @@ export async function awaitMarkers(kafka: Connection, id: string): Promise<void>
 }
 
 /** Lets Kafka's cleaner make one pass over partition 0, which ends at `end`. No log is dirty enough for the ratio 1. */
-export async function cleanOnce(kafka: Connection, topic: string, end: number): Promise<void> {
+export async function cleanOnce(kafka: KafkaConnection, topic: string, end: number): Promise<void> {
   async function setRatio(value: string): Promise<void> {
     const resources = [
       { resourceType: 2, resourceName: topic, configs: [{ name: "min.cleanable.dirty.ratio", value }] },
@@ -115,7 +119,7 @@ export async function cleanOnce(kafka: Connection, topic: string, end: number): 
  * Waits until the broker has applied all that the controller has decided. It sets and removes a quota for a client that does not
  * exist. A broker shows new metadata before it applies them, so only the second change proves that the first is complete.
  */
-export async function awaitMetadata(kafka: Connection, client: string): Promise<void> {
+export async function awaitMetadata(kafka: KafkaConnection, client: string): Promise<void> {
   const entityType = "client-id"
   for (const remove of [false, true]) {
     const ops = [{ key: "producer_byte_rate", value: 1e9, remove }]

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { collectErrors } from "../../src/commands/test/kafka/terms/refusals.ts"
 import type { ServedCluster } from "../../src/serve/library.ts"
 import type { Address } from "../../src/wire/dial.ts"
-import type { Struct } from "../../src/wire/kafka/codec.ts"
-import { Connection } from "../../src/wire/kafka/connection.ts"
-import type { Answers, Api, Requests } from "../../src/wire/kafka/messages.ts"
+import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
+import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../src/wire/kafka/messages.ts"
 import { commonVersions } from "../../src/wire/kafka/negotiation.ts"
 import { rowFor } from "./allowed.ts"
 import { differencesIn } from "./compare.ts"
@@ -23,7 +23,7 @@ export interface Versions {
 }
 
 interface InFlight {
-  readonly connections: Both<Connection>
+  readonly connections: Both<KafkaConnection>
   readonly responses: Both<Promise<object | string>>
   /** Resolves once either server has responded. */
   readonly first: Promise<unknown>
@@ -42,7 +42,7 @@ export class Pair {
   readonly release: Release
   readonly cluster: ServedCluster
   /** For requests that are not compared. */
-  readonly aside: Both<Connection>
+  readonly aside: Both<KafkaConnection>
   readonly exchanges: Exchange[] = []
   /** Chooses the versions of the current call: 0 is the newest. */
   age = 0
@@ -51,11 +51,16 @@ export class Pair {
   readonly #prefix = `run${randomBytes(4).toString("hex")}-`
   readonly #addresses: Both<Address>
   readonly #ids = new Ids()
-  readonly #idle: Both<Connection>[] = []
+  readonly #idle: Both<KafkaConnection>[] = []
   readonly #inFlight = new Map<Exchange, InFlight>()
   #turn: Promise<unknown> = Promise.resolve()
 
-  private constructor(release: Release, cluster: ServedCluster, addresses: Both<Address>, aside: Both<Connection>) {
+  private constructor(
+    release: Release,
+    cluster: ServedCluster,
+    addresses: Both<Address>,
+    aside: Both<KafkaConnection>,
+  ) {
     this.release = release
     this.cluster = cluster
     this.#addresses = addresses
@@ -89,7 +94,11 @@ export class Pair {
   }
 
   /** Sends a request, and waits for the response. Undefined if there is none. */
-  async call<A extends Api>(api: A, request: Requests[A], versions?: Versions): Promise<Answers[A] | undefined> {
+  async call<A extends Api>(
+    api: A,
+    request: KafkaRequests[A],
+    versions?: Versions,
+  ): Promise<KafkaResponses[A] | undefined> {
     const exchange = await this.send(api, request, versions)
     if (exchange?.isHeld) {
       await Promise.race([this.#inFlight.get(exchange)?.first, this.#diverged])
@@ -99,7 +108,7 @@ export class Pair {
   }
 
   /** Sends a request that the servers may hold. Its exchange is complete as soon as the request that releases it is. */
-  send<A extends Api>(api: A, request: Requests[A], versions?: Versions): Promise<Exchange<A> | undefined> {
+  send<A extends Api>(api: A, request: KafkaRequests[A], versions?: Versions): Promise<Exchange<A> | undefined> {
     const version = this.version(api, versions)
     return this.#inTurn(async () => {
       if (version === undefined || this.hasDiverged) return undefined
@@ -158,7 +167,7 @@ export class Pair {
     const kafka = await Promise.race([responses.kafka, late])
     const served = await Promise.race([responses.served, late])
     const all = differencesIn({ path: exchange.api, kafka, served }, this.#ids, this.#isForeign)
-    exchange.response = typeof kafka === "string" ? undefined : (kafka as Answers[Api])
+    exchange.response = typeof kafka === "string" ? undefined : (kafka as KafkaResponses[Api])
     const rows = all.map((one) => rowFor(one, exchange, this))
     if (rows.some((row) => row?.endsRun)) this.#divergence.abort()
     if (!this.hasDiverged) exchange.differences = all.filter((_, index) => rows[index] === undefined)
@@ -170,8 +179,8 @@ export class Pair {
   }
 
   /** Waits for the work that Kafka does after its response. */
-  async #awaitEffects({ api, version, request, response = {} as Answers[Api] }: Exchange): Promise<void> {
-    const { transactionalId, validateOnly, allowAutoTopicCreation } = request as Struct
+  async #awaitEffects({ api, version, request, response = {} as KafkaResponses[Api] }: Exchange): Promise<void> {
+    const { transactionalId, validateOnly, allowAutoTopicCreation } = request as MessageStruct
     const mayCreate =
       api === "Metadata" && (version < 4 || allowAutoTopicCreation) && collectErrors(response).length > 0
     if (mayCreate || (goesToController.test(api) && !(validateOnly && version > 0)))
@@ -184,23 +193,23 @@ export class Pair {
 /** Matches the beginning of the names of any run. */
 export const runPrefix = /run[\da-f]{8}-/
 
-async function connect(addresses: Both<Address>): Promise<Both<Connection>> {
+async function connect(addresses: Both<Address>): Promise<Both<KafkaConnection>> {
   const options = { timeout: 120_000 }
   return {
-    kafka: await Connection.open(addresses.kafka, options),
-    served: await Connection.open(addresses.served, options),
+    kafka: await KafkaConnection.open(addresses.kafka, options),
+    served: await KafkaConnection.open(addresses.served, options),
   }
 }
 
-function disconnect({ kafka, served }: Both<Connection>): void {
+function disconnect({ kafka, served }: Both<KafkaConnection>): void {
   kafka.close()
   served.close()
 }
 
 /** After a write with acks=0, the next request shows whether the server has kept the connection. */
-async function transmit(server: Connection, { api, version, request }: Exchange): Promise<object | string> {
-  const isSilent = (request as Struct).acks === 0 && server.sendOnly(api, request, { version })
+async function transmit(server: KafkaConnection, { api, version, request }: Exchange): Promise<object | string> {
+  const isSilent = (request as MessageStruct).acks === 0 && server.sendOnly(api, request, { version })
   const response = await (isSilent ? server.call("Metadata", { topics: [] }) : server.call(api, request, { version }))
-  if (typeof response === "string") return server.trouble?.kind === "garbled" ? server.trouble.message : response
+  if (typeof response === "string") return server.failure?.kind === "garbled" ? server.failure.message : response
   return isSilent ? "silence" : response
 }

@@ -1,7 +1,7 @@
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Settings } from "../../src/real-servers/server-processes.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import type { Requests } from "../../src/wire/kafka/messages.ts"
+import type { KafkaRequests } from "../../src/wire/kafka/messages.ts"
 
 /** Long enough that a busy machine does not fail a call. */
 const timeoutMs = 120_000
@@ -69,7 +69,7 @@ function newTopicRequest(
   name: string,
   brokerIds: readonly number[],
   { partitions = 1, settings = {} }: TopicOptions,
-): Requests["CreateTopics"] {
+): KafkaRequests["CreateTopics"] {
   const assignments = Array.from({ length: partitions }, (_, partitionIndex) => ({ partitionIndex, brokerIds }))
   const configs = Object.entries(settings).map(([key, value]) => ({ name: key, value: `${value}` }))
   return { topics: [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }] }

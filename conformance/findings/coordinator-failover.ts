@@ -4,7 +4,7 @@ import { lineOf, modesOf } from "../../src/real-servers/releases.ts"
 import type { Settings } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import { offsets } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { listOffsets } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { CoordinatorView, topics } from "./coordinator-view.ts"
 import type { Attempt, RecordedOutcome } from "./finding.ts"
 import { type KafkaFixture, until, withFixture } from "./fixture.ts"
@@ -139,7 +139,7 @@ export class CoordinatorFailover {
 
   #waitUntilCommitted(leader: number, topic: string): Promise<unknown> {
     return until(`broker ${leader} to commit all of ${topic}`, async () => {
-      const answer = await this.#fixture.reader.send(leader, offsets(`${topic}-0`, "latest"))
+      const answer = await this.#fixture.reader.send(leader, listOffsets(`${topic}-0`, "latest"))
       return answer.type === "ok" && answer.offset === this.view.entriesAt(leader, topic).length
     })
   }
@@ -148,7 +148,7 @@ export class CoordinatorFailover {
   async #elect(topic: string, leader: number): Promise<void> {
     await until(`broker ${leader} to lead ${topic} in place of broker 1`, async () => {
       await this.#fixture.admin.requestElection(topic)
-      const answer = await this.#fixture.reader.send(1, offsets(`${topic}-0`, "latest"))
+      const answer = await this.#fixture.reader.send(1, listOffsets(`${topic}-0`, "latest"))
       const hasResigned = answer.type !== "ok" && answer.error === "NOT_LEADER_OR_FOLLOWER"
       return hasResigned && (await this.view.leaderOf(topic)) === leader
     })

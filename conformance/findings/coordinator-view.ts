@@ -1,6 +1,6 @@
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { ByteReader } from "../../src/wire/bytes.ts"
-import { Room } from "../../src/wire/garbled.ts"
+import { DecodeBudget } from "../../src/wire/garbled.ts"
 import { readStruct } from "../../src/wire/kafka/codec.ts"
 import { array, bigint, int8, int16, int32, type StructOf, string, structs } from "../../src/wire/kafka/fields.ts"
 import { batchesAt, type Column, PartitionView } from "./partition-view.ts"
@@ -24,7 +24,7 @@ export interface TransactionState {
 function stateOf(value: Buffer): TransactionState {
   const from = new ByteReader(value)
   const version = from.number("int16")
-  const reading = { version, isFlexible: version >= 1, room: new Room(1) }
+  const reading = { version, isFlexible: version >= 1, budget: new DecodeBudget(1) }
   const { status, partitions } = readStruct(from, logValue, reading) as StructOf<typeof logValue>
   return { status: statuses[status], topics: partitions.map(({ topic }) => topic).toSorted() }
 }

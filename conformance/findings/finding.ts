@@ -1,6 +1,6 @@
 import { historyOf, judgeHistory } from "../../src/index.ts"
 import type { KafkaRelease, Release } from "../../src/real-servers/releases.ts"
-import type { History } from "../../src/wire/recorder/history.ts"
+import type { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 
 export interface Attempt<On extends Release = KafkaRelease> {
   readonly release: On
@@ -23,7 +23,7 @@ export interface Outcome {
 
 /** An outcome that follows from what clients saw. */
 export interface RecordedOutcome extends Outcome {
-  readonly history: History
+  readonly history: HistoryRecorder
 }
 
 /** A bug of Kafka or of a client library, and how to reproduce it on real servers. */
@@ -37,7 +37,7 @@ export interface Finding<Seen extends Outcome = Outcome | RecordedOutcome, On ex
 }
 
 /** Whether the clients of a run saw Kafka violate a property. */
-export function judged(history: History, logs: readonly string[]): RecordedOutcome {
+export function judged(history: HistoryRecorder, logs: readonly string[]): RecordedOutcome {
   const { verdict, violation } = judgeHistory(historyOf(history.lines))
   const clients = (violation?.matters ?? []).map(
     ({ process, request, answer }) => `  client ${process} ${request} → ${answer}`,

@@ -1,9 +1,9 @@
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { ClusterPlan } from "../../src/real-servers/kafka-settings.ts"
 import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
-import { History } from "../../src/wire/recorder/history.ts"
-import { type Acks, fetchFrom, offsets, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import { KafkaClient, type Result } from "../../src/wire/recorder/kafka/client.ts"
+import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
+import { fetchFrom, listOffsets, type ProduceAcks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { type KafkaCallResult, KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { KafkaAdmin } from "./admin.ts"
 import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
 import { type Column, PartitionView } from "./partition-view.ts"
@@ -41,7 +41,7 @@ export async function withFixture<T>(
 export class KafkaFixture {
   readonly cluster: KafkaCluster
   readonly admin: KafkaAdmin
-  readonly history: History
+  readonly history: HistoryRecorder
   readonly view: PartitionView
   readonly reader: KafkaClient
   readonly say: Attempt["say"]
@@ -57,7 +57,7 @@ export class KafkaFixture {
     const minInsyncReplicas = Number(settings?.["min.insync.replicas"] ?? 2)
     this.cluster = cluster
     this.admin = new KafkaAdmin(cluster, admin)
-    this.history = new History("kafka", { minInsyncReplicas }, { release, isControl })
+    this.history = new HistoryRecorder("kafka", { minInsyncReplicas }, { release, isControl })
     this.view = createView?.(cluster, columns) ?? new PartitionView(cluster, "orders", columns)
     this.reader = new KafkaClient(cluster, this.history, "reader")
     this.say = say
@@ -88,12 +88,12 @@ export class KafkaFixture {
   /** Waits until the broker itself acts as the leader. */
   waitUntilServing(broker: number, topic: string): Promise<unknown> {
     return retryUntilOk(`broker ${broker} to serve ${topic}`, () =>
-      this.reader.send(broker, offsets(`${topic}-0`, "latest")),
+      this.reader.send(broker, listOffsets(`${topic}-0`, "latest")),
     )
   }
 
   /** Writes a record until it is acknowledged. */
-  write(client: KafkaClient, broker: number, value: string, acks: Acks): Promise<unknown> {
+  write(client: KafkaClient, broker: number, value: string, acks: ProduceAcks): Promise<unknown> {
     return retryUntilOk(`${value} to be written`, () =>
       client.record(broker, produce(this.view.partition, [value], { acks })),
     )
@@ -126,7 +126,7 @@ const polling = { seconds: untilStarted.seconds }
 export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>
   waitFor(what, holds, polling)
 
-export function retryUntilOk<Response extends Result<unknown>>(
+export function retryUntilOk<Response extends KafkaCallResult<unknown>>(
   what: string,
   send: () => Promise<Response>,
 ): Promise<Extract<Response, { type: "ok" }>> {

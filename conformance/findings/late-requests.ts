@@ -1,5 +1,5 @@
 import { only } from "../../src/wire/kafka/messages.ts"
-import type { Batch } from "../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { call } from "../../src/wire/recorder/kafka/calls/call.ts"
 import { endTransaction } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { RecordedOutcome } from "./finding.ts"
@@ -50,7 +50,7 @@ export const lateCommit: Story<RecordedOutcome> = {
 }
 
 /** The request with which the coordinator wrote the abort marker of a log. */
-function abortMarkerIn(log: readonly Batch[], topic: string, protocol: Protocol) {
+function abortMarkerIn(log: readonly WireBatch[], topic: string, protocol: Protocol) {
   const { producer, records } = only(log.filter(({ kind }) => kind === "abort"))
   const marker = {
     producerId: producer.id,

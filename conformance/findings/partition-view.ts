@@ -2,25 +2,25 @@ import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { usesZooKeeper } from "../../src/real-servers/kafka-settings.ts"
-import type { PartitionMetadata } from "../../src/wire/kafka/messages.ts"
-import type { Batch } from "../../src/wire/kafka/records/batch.ts"
+import type { WirePartitionMetadata } from "../../src/wire/kafka/messages.ts"
+import type { WireBatch } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches, recordsOf } from "../../src/wire/kafka/records.ts"
 
 const brokers = [1, 2, 3]
 
 /** What a row can show of a partition's metadata. */
 const columns = {
-  leader: ({ leaderId }: PartitionMetadata) => (leaderId < 0 ? "none" : leaderId),
-  epoch: ({ leaderEpoch }: PartitionMetadata) => leaderEpoch,
-  replicas: ({ replicaNodes }: PartitionMetadata) => replicaNodes.toSorted(),
-  ISR: ({ isrNodes }: PartitionMetadata) => isrNodes,
-  eligible: ({ eligibleLeaderReplicas }: PartitionMetadata) => eligibleLeaderReplicas?.toSorted(),
+  leader: ({ leaderId }: WirePartitionMetadata) => (leaderId < 0 ? "none" : leaderId),
+  epoch: ({ leaderEpoch }: WirePartitionMetadata) => leaderEpoch,
+  replicas: ({ replicaNodes }: WirePartitionMetadata) => replicaNodes.toSorted(),
+  ISR: ({ isrNodes }: WirePartitionMetadata) => isrNodes,
+  eligible: ({ eligibleLeaderReplicas }: WirePartitionMetadata) => eligibleLeaderReplicas?.toSorted(),
 }
 
 export type Column = keyof typeof columns
 
 /** The log file of a broker. Undefined if it has no replica. */
-export function batchesAt(cluster: KafkaCluster, broker: number, partition: string): readonly Batch[] | undefined {
+export function batchesAt(cluster: KafkaCluster, broker: number, partition: string): readonly WireBatch[] | undefined {
   const file = join(cluster.processes.home(`${broker}`), "data", partition, `${"0".repeat(20)}.log`)
   return existsSync(file) ? readBatches(readFileSync(file)) : undefined
 }
@@ -40,11 +40,11 @@ export class PartitionView {
   }
 
   /** The newest metadata that a broker has. */
-  async state(): Promise<PartitionMetadata | undefined> {
+  async state(): Promise<WirePartitionMetadata | undefined> {
     return (await this.#states()).toSorted((a, b) => b.leaderEpoch - a.leaderEpoch)[0]
   }
 
-  async #states(): Promise<readonly PartitionMetadata[]> {
+  async #states(): Promise<readonly WirePartitionMetadata[]> {
     const { plan, running } = this.#cluster
     // Only this request shows eligible leader replicas. With ZooKeeper there are none.
     const api = usesZooKeeper(plan) ? "Metadata" : "DescribeTopicPartitions"

@@ -1,11 +1,11 @@
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { alignColumns } from "../../src/support/columns.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import { type Batch, isData } from "../../src/wire/kafka/records/batch.ts"
-import type { Partition } from "../../src/wire/recorder/kafka/calls/call.ts"
+import { isData, type WireBatch } from "../../src/wire/kafka/records/batch.ts"
+import type { TopicPartitionName } from "../../src/wire/recorder/kafka/calls/call.ts"
 import { findCoordinator } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
-import type { Result } from "../../src/wire/recorder/kafka/client.ts"
+import type { KafkaCallResult } from "../../src/wire/recorder/kafka/client.ts"
 import { judged, type RecordedOutcome } from "./finding.ts"
 import { type KafkaFixture, retryUntilOk } from "./fixture.ts"
 import { batchesAt } from "./partition-view.ts"
@@ -74,7 +74,7 @@ export class ProducerSteps {
   }
 
   /** Waits for the response to a request, and then for the markers of a transaction that it ended. */
-  async step(what: string, request: Result<unknown> | Promise<Result<unknown>>): Promise<boolean> {
+  async step(what: string, request: KafkaCallResult<unknown> | Promise<KafkaCallResult<unknown>>): Promise<boolean> {
     const answer = await request
     const state = await waitFor("the markers", async () => {
       const cells = await this.#state()
@@ -94,7 +94,7 @@ export class ProducerSteps {
   }
 
   /** The batches in the broker's file. */
-  log(topic: Topic): readonly Batch[] {
+  log(topic: Topic): readonly WireBatch[] {
     return batchesAt(this.#fixture.cluster, broker, this.#partition(topic)) ?? []
   }
 
@@ -124,10 +124,10 @@ export class ProducerSteps {
     return state && errorName(state.errorCode) === "TRANSACTIONAL_ID_NOT_FOUND" ? [unknown, ""] : undefined
   }
 
-  #partition(topic: Topic): Partition {
+  #partition(topic: Topic): TopicPartitionName {
     return `${this.topicName(topic)}-0`
   }
 }
 
-const wordsOf = (batch: Batch): string =>
+const wordsOf = (batch: WireBatch): string =>
   isData(batch) ? batch.records.map(({ value }) => `${value}`).join(" ") : batch.kind.toUpperCase()

@@ -1,15 +1,15 @@
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import type { Api } from "../../src/wire/kafka/messages.ts"
-import type { Call, Partition } from "../../src/wire/recorder/kafka/calls/call.ts"
+import type { KafkaCall, TopicPartitionName } from "../../src/wire/recorder/kafka/calls/call.ts"
 import type { produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import {
   addPartition,
   endTransaction,
-  type Instance,
   initProducer,
+  type ProducerInstance,
 } from "../../src/wire/recorder/kafka/calls/transactions.ts"
-import type { KafkaClient, Result } from "../../src/wire/recorder/kafka/client.ts"
+import type { KafkaCallResult, KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
 
 export type Protocol = "KIP-98" | "KIP-890"
@@ -46,12 +46,12 @@ export class ScriptedProducer {
     this.#epoch = new ProducerEpoch(transactionalId)
   }
 
-  get instance(): Instance {
+  get instance(): ProducerInstance {
     return this.#epoch.instance
   }
 
   /** With `namesEpoch`, the request has the producer's id and epoch, as after an error (KIP-360). That starts no new instance, so a history does not show it. */
-  async init(coordinator: Target, { namesEpoch = false } = {}): Promise<Result<unknown>> {
+  async init(coordinator: Target, { namesEpoch = false } = {}): Promise<KafkaCallResult<unknown>> {
     const plain = initProducer(this.#epoch.instance.transactionalId)
     const request = {
       ...plain.request,
@@ -69,21 +69,25 @@ export class ScriptedProducer {
   }
 
   /** With KIP-890 it does nothing, because the leader of the partition adds it. A history does not show this request. */
-  async add(coordinator: Target, partition: Partition): Promise<Result<unknown>> {
+  async add(coordinator: Target, partition: TopicPartitionName): Promise<KafkaCallResult<unknown>> {
     if (this.protocol === "KIP-890") return { type: "ok" }
     return this.ask(coordinator, addPartition(this.#epoch.instance, partition), "send")
   }
 
-  produce(leader: Target, partition: Partition, value: string): Promise<Result<{ readonly offset: number }>> {
+  produce(
+    leader: Target,
+    partition: TopicPartitionName,
+    value: string,
+  ): Promise<KafkaCallResult<{ readonly offset: number }>> {
     return this.ask(leader, this.nextBatch(partition, value))
   }
 
   /** The request for the next record of a partition. Keep it to send it late, or twice. */
-  nextBatch(partition: Partition, value: string): ReturnType<typeof produce> {
+  nextBatch(partition: TopicPartitionName, value: string): ReturnType<typeof produce> {
     return this.#epoch.nextBatch(partition, [value], { wait: patience.request })
   }
 
-  async end(coordinator: Target, how: "commit" | "abort"): Promise<Result<unknown>> {
+  async end(coordinator: Target, how: "commit" | "abort"): Promise<KafkaCallResult<unknown>> {
     const answer = await this.ask(coordinator, endTransaction(this.#epoch.instance, how))
     if (answer.type === "ok" && this.protocol === "KIP-890") this.#become(answer.producer)
     return answer
@@ -92,14 +96,14 @@ export class ScriptedProducer {
   /** Sends any request in the version of this producer's protocol. With `send`, the history does not show it. */
   ask<A extends Api, Observed>(
     target: Target,
-    call: Call<A, Observed>,
+    call: KafkaCall<A, Observed>,
     way: "record" | "send" = "record",
-  ): Promise<Result<Observed>> {
+  ): Promise<KafkaCallResult<Observed>> {
     const maxVersion = this.protocol === "KIP-98" ? firstProtocol[call.api] : call.maxVersion
     const patient = { ...call, maxVersion, timeout: 2 * patience.request }
     const broker = typeof target === "number" ? () => target : target
     let mayHaveHappened = false
-    const attempt = async (): Promise<Result<Observed> | undefined> => {
+    const attempt = async (): Promise<KafkaCallResult<Observed> | undefined> => {
       const answer = await this.client.send(broker(), patient)
       if (answer.type === "ok") return answer
       mayHaveHappened ||= answer.type === "info"
@@ -116,7 +120,7 @@ export class ScriptedProducer {
 }
 
 /** Throws unless a step that only prepares the run succeeded. */
-export async function succeeds(what: string, answer: Promise<Result<unknown>>): Promise<void> {
+export async function succeeds(what: string, answer: Promise<KafkaCallResult<unknown>>): Promise<void> {
   const outcome = await answer
   if (outcome.type !== "ok") throw new Error(`Kafka rejected ${what}: ${outcome.error}`)
 }

@@ -1,6 +1,6 @@
 import { appendFileSync } from "node:fs"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
-import type { Listener } from "../../src/wire/listen.ts"
+import type { TcpListener } from "../../src/wire/listen.ts"
 import type { RelayInterceptor } from "../../src/wire/relay.ts"
 import { startRelay } from "../../src/wire/relay.ts"
 import type { Finding, RecordedOutcome } from "./finding.ts"
@@ -31,7 +31,7 @@ function delayRequests(delay: (apiKey: number) => Promise<void>): RelayIntercept
 }
 
 /** From its next start on, broker 1 gets no UpdateMetadata while its coordinator loads. So the load always wins that race. */
-async function delayMetadata(cluster: KafkaCluster): Promise<Listener> {
+async function delayMetadata(cluster: KafkaCluster): Promise<TcpListener> {
   const count = (text: string): number => cluster.processes.log("1").split(text).length
   const hasLoaded = (): boolean => count("Completed loading transaction") === count("Elected as the txn coordinator")
   async function delay(apiKey: number): Promise<void> {
@@ -53,7 +53,7 @@ export const skippedMarker: Finding<RecordedOutcome> = {
   releases: ["kafka-3.9.1"],
   async reproduce(attempt) {
     const [first, second] = attempt.isControl ? [2, 1] : [1, 2]
-    let delayer: Listener | undefined
+    let delayer: TcpListener | undefined
     return TwoBrokerTransaction.run(attempt, async (transaction, fixture) => {
       const { cluster } = fixture
       await transaction.stopBroker(2)

@@ -2,7 +2,7 @@ import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import type { Settings } from "../../src/real-servers/server-processes.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import { committed } from "../../src/wire/recorder/kafka/calls/groups.ts"
+import { fetchCommitted } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { sendOffset } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import type { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
@@ -75,7 +75,7 @@ async function steps(
 
   if (!isControl) link.cut(deposed)
   await admin.reassign(offsetsTopic, [current])
-  await retryUntilOk("the new coordinator", () => client.send(current, committed(group, inputs)))
+  await retryUntilOk("the new coordinator", () => client.send(current, fetchCommitted(group, inputs)))
   const heartbeat = async (): Promise<string> =>
     errorName((await cluster.ask(deposed, "Heartbeat", { groupId: group, ...member }))?.errorCode ?? -1)
   if (isControl) await waitFor("broker 1 to resign", async () => (await heartbeat()) === "NOT_COORDINATOR")
@@ -100,7 +100,7 @@ async function steps(
   const beat = await heartbeat()
   say(`broker ${deposed} responds to the consumer's heartbeat with ${beat}`)
   const coordinator = beat === "NOT_COORDINATOR" ? current : deposed
-  const { offset } = await retryUntilOk("the offset", () => client.record(coordinator, committed(group, inputs)))
+  const { offset } = await retryUntilOk("the offset", () => client.record(coordinator, fetchCommitted(group, inputs)))
   say(`the consumer rewinds: broker ${coordinator} has ${offset < 0 ? "no offset" : `the offset ${offset}`}`)
   for (let next = Math.max(0, offset); next < 2; next++) await handle(next, "commit")
   return judged(history, [await readOutputs(client)])

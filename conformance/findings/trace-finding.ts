@@ -9,7 +9,7 @@ import { type Cue, isObstacle, type Plan, type StagedRound } from "../../src/com
 import { planOf } from "../../src/commands/lockstep/reproduce/planner.ts"
 import { readTrace, type Trace } from "../../src/formats/trace/read.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { History } from "../../src/wire/recorder/history.ts"
+import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 import { fetchFrom } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
 import { type Attempt, judged, type RecordedOutcome } from "./finding.ts"
@@ -38,7 +38,7 @@ export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<
   const { cues, ...options } = isControl ? finding.control(trace, planned) : { cues: planned.cues }
   const plan = { cluster: planned.cluster, symptom: planned.symptom, cues, notes: [] }
   return undisturbed(async (room) => {
-    const history = new History("kafka", { minInsyncReplicas: 2 }, { release, isControl })
+    const history = new HistoryRecorder("kafka", { minInsyncReplicas: 2 }, { release, isControl })
     const player = await Player.start({ ...plan, cues: [...cues, restart] }, { ...options, classes, room, history })
     try {
       return await run(plan, {
@@ -55,7 +55,7 @@ export function stageFinding(finding: StagedFinding, attempt: Attempt): Promise<
 
 interface Scene extends Pick<Attempt, "say"> {
   readonly player: Player
-  readonly history: History
+  readonly history: HistoryRecorder
   readonly view: PartitionView
 }
 

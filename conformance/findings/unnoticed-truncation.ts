@@ -4,7 +4,7 @@ import { jarsOf } from "../../src/real-servers/jars.ts"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
-import { type Acks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { type ProduceAcks, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import type { Attempt, Finding, Outcome } from "./finding.ts"
 import { type KafkaFixture, withFixture } from "./fixture.ts"
 import { PartitionView } from "./partition-view.ts"
@@ -84,7 +84,7 @@ async function write(
   topics: readonly Topic[],
   broker: number,
   value: string,
-  acks: Acks = "all",
+  acks: ProduceAcks = "all",
 ): Promise<void> {
   const client = fixture.client()
   for (const topic of topics) {

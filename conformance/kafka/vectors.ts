@@ -2,9 +2,9 @@ import type { RequestVector } from "../../src/commands/vectors/vector.ts"
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { quick } from "../../src/real-servers/kafka-settings.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import { History } from "../../src/wire/recorder/history.ts"
-import type { Partition } from "../../src/wire/recorder/kafka/calls/call.ts"
-import { fetchFrom, offsets, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
+import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
+import type { TopicPartitionName } from "../../src/wire/recorder/kafka/calls/call.ts"
+import { fetchFrom, listOffsets, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { createTopic } from "../../src/wire/recorder/kafka/calls/topics.ts"
 import { initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import { KafkaClient } from "../../src/wire/recorder/kafka/client.ts"
@@ -21,7 +21,7 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
     controllers: [1, 2, 3],
     settings: quick,
   })
-  const client = new KafkaClient(cluster, new History("kafka", {}), "client")
+  const client = new KafkaClient(cluster, new HistoryRecorder("kafka", {}), "client")
   await waitFor("a new topic", async () => (await client.record(1, createTopic(topic, 2))).type === "ok")
   const producer = await waitFor("a producer id", async () => {
     const given = await client.record(1, initProducer())
@@ -36,9 +36,9 @@ export async function startKafkaTarget(): Promise<VectorTarget> {
     at,
   }: RequestVector): Promise<Readonly<Record<string, unknown>>> {
     const leaders = await inSync(cluster, topic, 2)
-    const to = partition as Partition
+    const to = partition as TopicPartitionName
     const leader = leaders[Number(to.slice(to.lastIndexOf("-") + 1))] ?? 0
-    if (f === "offsets") return client.record(leader, offsets(to, at as "latest"))
+    if (f === "offsets") return client.record(leader, listOffsets(to, at as "latest"))
     if (f === "produce") {
       const numbered = sequence === undefined ? undefined : { ...producer, sequence: sequence as number }
       return client.record(leader, produce(to, [value as string], { producer: numbered }))

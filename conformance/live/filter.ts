@@ -1,13 +1,13 @@
 import type { Socket } from "node:net"
 import type { Address } from "../../src/wire/dial.ts"
-import type { Struct } from "../../src/wire/kafka/codec.ts"
-import { Connection } from "../../src/wire/kafka/connection.ts"
+import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
+import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { struct } from "../../src/wire/kafka/fields.ts"
 import { type Api, apis, namedVersions } from "../../src/wire/kafka/messages.ts"
-import { type Received, readRequest, writeAnswer } from "../../src/wire/kafka/server-side.ts"
-import { type Listener, listen } from "../../src/wire/listen.ts"
-import { messagesOf } from "../../src/wire/message-socket.ts"
-import { Trouble } from "../../src/wire/trouble.ts"
+import { type ReceivedRequest, readRequest, writeResponse } from "../../src/wire/kafka/server-side.ts"
+import { listen, type TcpListener } from "../../src/wire/listen.ts"
+import { readMessages } from "../../src/wire/message-socket.ts"
+import { ConnectionError } from "../../src/wire/trouble.ts"
 import type { Hook, Hooks, Passing } from "./wrong-server.ts"
 
 const timeout = 60_000
@@ -21,9 +21,9 @@ export class Filter {
   readonly errors: unknown[] = []
   readonly #broker: Address
   readonly #hooks: Hooks
-  readonly #connections = new Set<Connection>()
+  readonly #connections = new Set<KafkaConnection>()
   readonly #topicNames = new Map<unknown, unknown>()
-  #listener: Listener | undefined
+  #listener: TcpListener | undefined
 
   private constructor(broker: Address, hooks: Hooks) {
     this.#broker = broker
@@ -51,20 +51,21 @@ export class Filter {
 
   /** Like a broker, it handles the requests of a connection one after the other. */
   async #serve(socket: Socket): Promise<void> {
-    let broker: Connection | undefined
+    let broker: KafkaConnection | undefined
     try {
-      broker = await Connection.open(this.#broker, { timeout })
+      broker = await KafkaConnection.open(this.#broker, { timeout })
       this.#connections.add(broker)
-      for await (const message of messagesOf(socket)) await this.#handle(readRequest(message), socket, broker)
+      for await (const message of readMessages(socket)) await this.#handle(readRequest(message), socket, broker)
     } catch (error) {
-      if (!(error instanceof Trouble) && error !== socket.errored && !isPrematureClose(error)) this.errors.push(error)
+      if (!(error instanceof ConnectionError) && error !== socket.errored && !isPrematureClose(error))
+        this.errors.push(error)
     } finally {
       broker?.close()
       socket.destroy()
     }
   }
 
-  async #handle(received: Received, socket: Socket, broker: Connection): Promise<void> {
+  async #handle(received: ReceivedRequest, socket: Socket, broker: KafkaConnection): Promise<void> {
     const { api, version, request } = received
     if (!namesOrIds.includes(api)) this.#complete(request)
     const passing = {
@@ -72,24 +73,30 @@ export class Filter {
       request,
       socket,
       forward: () => this.#send(broker, api, request, version),
-      ask: (other: Api, given: Struct) =>
+      ask: (other: Api, given: MessageStruct) =>
         this.#send(broker, other, given, broker.versionOf(other, namedVersions[other])),
-      bytesOf: (answer: Struct) => writeAnswer(received, answer),
+      bytesOf: (response: MessageStruct) => writeResponse(received, response),
     }
     const hadNoAcks = request.acks === 0
     const hook = this.#hooks[api] as Hook<Api> | undefined
     const reply = await (hook === undefined ? passing.forward() : hook(passing as unknown as Passing<Api>))
     if (reply === "close") socket.destroy()
     else if (Buffer.isBuffer(reply)) socket.write(reply)
-    else if (reply !== "silence" && !(hadNoAcks && request.acks === 0)) socket.write(passing.bytesOf(reply as Struct))
+    else if (reply !== "silence" && !(hadNoAcks && request.acks === 0))
+      socket.write(passing.bytesOf(reply as MessageStruct))
   }
 
-  async #send(broker: Connection, api: Api, request: Struct, version: number | undefined): Promise<Struct> {
-    if (request.acks === 0 && broker.sendOnly(api, request, { version })) return struct(apis[api].answer).fallback
-    const answer = await broker.call(api, request, { version })
-    if (typeof answer === "string") throw broker.trouble ?? new Error(`${api}: ${answer}`)
-    this.#complete(answer)
-    return answer
+  async #send(
+    broker: KafkaConnection,
+    api: Api,
+    request: MessageStruct,
+    version: number | undefined,
+  ): Promise<MessageStruct> {
+    if (request.acks === 0 && broker.sendOnly(api, request, { version })) return struct(apis[api].response).fallback
+    const response = await broker.call(api, request, { version })
+    if (typeof response === "string") throw broker.failure ?? new Error(`${api}: ${response}`)
+    this.#complete(response)
+    return response
   }
 
   /** Puts the filter's address in place of the broker's, and gives each topic that has only an id its name. */

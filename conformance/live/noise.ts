@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { pick } from "../../src/commands/test/concurrent/random.ts"
-import type { Struct } from "../../src/wire/kafka/codec.ts"
-import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
+import type { MessageStruct } from "../../src/wire/kafka/codec.ts"
+import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
 import { type Api, apis } from "../../src/wire/kafka/messages.ts"
 import { type Answer, editAnswer, editBatches, fetched, type Hooks } from "./wrong-server.ts"
 
@@ -9,7 +9,7 @@ const small = [-2, -1, 0, 1, 2, 3, 16, 27, 100]
 const large = [...small, 2 ** 31 - 1, -(2 ** 31)]
 
 /** Values that the format allows for a field, and that a client does not expect. */
-function oddValues({ type, isNullable }: Field<unknown>, value: unknown): readonly unknown[] {
+function oddValues({ type, isNullable }: WireField<unknown>, value: unknown): readonly unknown[] {
   const items = Array.isArray(value) ? value : []
   const byKind = {
     int8: small,
@@ -33,12 +33,14 @@ function oddValues({ type, isNullable }: Field<unknown>, value: unknown): readon
 type Change = (drawn: number) => void
 
 /** One change for each field of a struct and of those in it. Addresses stay, so that no test leaves this machine. */
-function changesOf(struct: Struct, fields: Fields): readonly Change[] {
+function changesOf(struct: MessageStruct, fields: WireFields): readonly Change[] {
   return Object.entries(fields).flatMap(([name, field]) => {
     if (name === "host" || name === "port") return []
     const { type } = field.type.kind === "array" ? field.type.items : field
     const inner =
-      type.kind === "struct" ? [struct[name] ?? []].flat().flatMap((one) => changesOf(one as Struct, type.fields)) : []
+      type.kind === "struct"
+        ? [struct[name] ?? []].flat().flatMap((one) => changesOf(one as MessageStruct, type.fields))
+        : []
     return [...inner, (drawn) => Object.assign(struct, { [name]: pick(oddValues(field, struct[name]), drawn) })]
   })
 }
@@ -50,16 +52,16 @@ export function noisyHooks(seed: number, rarity = 8): Hooks {
   let hasBegun = false
   const draw = (): number => pick(numbers, draws++)
   const hookOf = (api: Api) =>
-    editAnswer((answer) => {
+    editAnswer((response) => {
       hasBegun ||= api === "CreateTopics"
       if (!hasBegun || draw() % rarity > 0) return
       const field = pick(["firstOffset", "lastOffset", "maxTimestamp", "leaderEpoch"], draw())
       if (api === "Fetch" && draw() % 3 === 0)
-        editBatches(fetched(answer as Answer<"Fetch">), (batch) => ({
+        editBatches(fetched(response as Answer<"Fetch">), (batch) => ({
           ...batch,
           [field]: batch.firstOffset + pick(small, draw()),
         }))
-      else pick(changesOf(answer, apis[api].answer), draw())(draw())
+      else pick(changesOf(response, apis[api].response), draw())(draw())
     })
   return Object.fromEntries((Object.keys(apis) as Api[]).map((api) => [api, hookOf(api)]))
 }

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
 import type { StructOf } from "../../src/wire/kafka/fields.ts"
-import type { Answers, Api, apis, Requests, Sparse } from "../../src/wire/kafka/messages.ts"
-import { type Batch, isData, type WireRecord } from "../../src/wire/kafka/records/batch.ts"
+import type { Api, apis, KafkaRequests, KafkaResponses, Sparse } from "../../src/wire/kafka/messages.ts"
+import { isData, type WireBatch, type WireRecord } from "../../src/wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../src/wire/kafka/records.ts"
 
 type Editable<Value> = Value extends Buffer | bigint | string | number | boolean | null
@@ -9,7 +9,7 @@ type Editable<Value> = Value extends Buffer | bigint | string | number | boolean
   : { -readonly [name in keyof Value]: Editable<Value[name]> }
 
 export type Request<A extends Api> = Editable<StructOf<(typeof apis)[A]["request"]>>
-export type Answer<A extends Api> = Editable<Answers[A]>
+export type Answer<A extends Api> = Editable<KafkaResponses[A]>
 
 /** A request on its way through the filter. Where its version has only the id of a topic, the filter adds the name, also in responses. */
 export interface Passing<A extends Api> {
@@ -18,15 +18,15 @@ export interface Passing<A extends Api> {
   /** Sends the request to the broker as it is now. With acks=0, the response is empty. */
   forward(): Promise<Answer<A>>
   /** Sends another request to the broker, in the newest version that names topics. */
-  ask<Other extends Api>(api: Other, request: Requests[Other]): Promise<Answer<Other>>
+  ask<Other extends Api>(api: Other, request: KafkaRequests[Other]): Promise<Answer<Other>>
   /** The connection of the client. */
   readonly socket: Socket
   /** A response to this request as it lies on the wire, with its length and its id. */
-  bytesOf(answer: Sparse<Answers[A]>): Buffer
+  bytesOf(answer: Sparse<KafkaResponses[A]>): Buffer
 }
 
 /** A field that is left out gets its fallback. A `Buffer` is sent as it is. A write that still has acks=0 gets no response. */
-export type Reply<A extends Api> = Sparse<Answers[A]> | Buffer | "silence" | "close"
+export type Reply<A extends Api> = Sparse<KafkaResponses[A]> | Buffer | "silence" | "close"
 
 export type Hook<A extends Api> = (passing: Passing<A>) => Reply<A> | Promise<Reply<A>>
 
@@ -72,7 +72,10 @@ export const fetched = ({ responses }: Answer<"Fetch">) => responses.flatMap((to
 type WithRecords = readonly { records: Buffer | null }[]
 
 /** Replaces each batch of some partitions with none, one or several. They get right lengths and CRCs. */
-export function editBatches(partitions: WithRecords, edit: (batch: Batch) => Batch | readonly Batch[]): void {
+export function editBatches(
+  partitions: WithRecords,
+  edit: (batch: WireBatch) => WireBatch | readonly WireBatch[],
+): void {
   for (const partition of partitions) partition.records = writeBatches(readBatches(partition.records).flatMap(edit))
 }
 

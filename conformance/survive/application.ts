@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { firstProtocol } from "../../src/wire/kafka/apis/transactions.ts"
 import { errorName } from "../../src/wire/kafka/errors.ts"
-import { type Answers, type Api, only, type Requests } from "../../src/wire/kafka/messages.ts"
-import type { Call } from "../../src/wire/recorder/kafka/calls/call.ts"
-import { committed, findCoordinator, type keyTypes } from "../../src/wire/recorder/kafka/calls/groups.ts"
+import { type Api, type KafkaRequests, type KafkaResponses, only } from "../../src/wire/kafka/messages.ts"
+import type { KafkaCall } from "../../src/wire/recorder/kafka/calls/call.ts"
+import { fetchCommitted, findCoordinator, type keyTypes } from "../../src/wire/recorder/kafka/calls/groups.ts"
 import { fetchFrom, produce } from "../../src/wire/recorder/kafka/calls/logs.ts"
 import { addPartition, endTransaction, initProducer } from "../../src/wire/recorder/kafka/calls/transactions.ts"
 import { ProducerEpoch } from "../../src/wire/recorder/kafka/producer-epoch.ts"
@@ -98,7 +98,7 @@ export class Application {
     const commit = { ...member, generationIdOrMemberEpoch: generationId, topics: offsets }
     const answer = await this.#ask(coordinator, "OffsetCommit", commit)
     check("OffsetCommit", only(only(answer.topics).partitions).errorCode)
-    const { offset } = await this.#send(coordinator, committed(groupId, `${topic}-0`))
+    const { offset } = await this.#send(coordinator, fetchCommitted(groupId, `${topic}-0`))
     if (offset !== 1) throw new Failed("OffsetFetch: another offset")
   }
 
@@ -131,7 +131,10 @@ export class Application {
     return { ...answer, values: answer.records.map(([, value]) => value) }
   }
 
-  async #send<A extends Api, Observed>(broker: number, { api, request, read }: Call<A, Observed>): Promise<Observed> {
+  async #send<A extends Api, Observed>(
+    broker: number,
+    { api, request, read }: KafkaCall<A, Observed>,
+  ): Promise<Observed> {
     const observed = read(await this.#ask(broker, api, request))
     check(api, observed.errorCode)
     return observed
@@ -143,7 +146,7 @@ export class Application {
     return topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.leaderId ?? -1
   }
 
-  async #ask<A extends Api>(broker: number, api: A, request: Requests[A]): Promise<Answers[A]> {
+  async #ask<A extends Api>(broker: number, api: A, request: KafkaRequests[A]): Promise<KafkaResponses[A]> {
     if (broker < 0) throw new Failed(`${api}: LEADER_NOT_AVAILABLE`)
     const answer = await this.#cluster.ask(broker, api, request, { maxVersion: firstProtocol[api] })
     if (answer === undefined) throw new Failed(`${api}: no response`)

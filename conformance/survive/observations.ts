@@ -1,6 +1,6 @@
 import type { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { untilStarted, waitFor } from "../../src/real-servers/waiting.ts"
-import type { Answers } from "../../src/wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../src/wire/kafka/messages.ts"
 import { Failed } from "./application.ts"
 
 const patience = { seconds: 90, pause: 200 }
@@ -56,7 +56,7 @@ export async function goesOn(cluster: KafkaCluster, attempt: () => Promise<void>
  */
 async function isSettled(cluster: KafkaCluster): Promise<boolean> {
   const { running } = cluster
-  const isCurrent = (view: Answers["Metadata"] | undefined): boolean =>
+  const isCurrent = (view: KafkaResponses["Metadata"] | undefined): boolean =>
     view?.brokers.length === running.length &&
     view.brokers.every(({ nodeId }) => running.includes(nodeId)) &&
     partitionsIn(view).every(({ leaderId, replicaNodes, isrNodes }) => {
@@ -91,4 +91,4 @@ export async function leadersOf(cluster: KafkaCluster): Promise<{ readonly [topi
 const viewsOf = (cluster: KafkaCluster) =>
   Promise.all(cluster.running.map((broker) => cluster.ask(broker, "Metadata", { topics: null })))
 
-const partitionsIn = ({ topics }: Answers["Metadata"]) => topics.flatMap(({ partitions }) => partitions)
+const partitionsIn = ({ topics }: KafkaResponses["Metadata"]) => topics.flatMap(({ partitions }) => partitions)

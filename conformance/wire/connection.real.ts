@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { KafkaCluster } from "../../src/real-servers/kafka-cluster.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
-import { Connection } from "../../src/wire/kafka/connection.ts"
+import { KafkaConnection } from "../../src/wire/kafka/connection.ts"
 import { only } from "../../src/wire/kafka/messages.ts"
 import { readRecords, writeBatch } from "../../src/wire/kafka/records.ts"
 import { listen } from "../../src/wire/listen.ts"
@@ -45,7 +45,7 @@ test("an old broker gets the highest version that it knows, and no request that 
       socket.write(Buffer.from(["00000010", id, ...(version === 0 ? offer : refusal)].join(""), "hex"))
     }),
   )
-  const connection = await Connection.open(server.address)
+  const connection = await KafkaConnection.open(server.address)
   try {
     expect([undefined, 5, -1].map((most) => connection.versionOf("Produce", most))).toEqual([7, 5, undefined])
     expect(await connection.call("Metadata", {})).toBe("UNSUPPORTED_VERSION")

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { jarsOf } from "../../src/real-servers/jars.ts"
-import type { Field, Fields } from "../../src/wire/kafka/fields.ts"
+import type { WireField, WireFields } from "../../src/wire/kafka/fields.ts"
 import { apis } from "../../src/wire/kafka/messages.ts"
 
 /** A message as Kafka describes it, in the jar of its clients. */
@@ -43,12 +43,12 @@ function theirs(schema: Schema, fields: readonly SchemaField[], version: number)
     })
 }
 
-function ourType({ type }: Field<unknown>, version: number, prefix = ""): readonly unknown[] {
+function ourType({ type }: WireField<unknown>, version: number, prefix = ""): readonly unknown[] {
   if (type.kind === "array") return ourType(type.items, version, "[]")
   return type.kind === "struct" ? [prefix, ours(type.fields, version)] : [prefix + type.kind.replace("bigint", "int64")]
 }
 
-function ours(fields: Fields, version: number): readonly unknown[] {
+function ours(fields: WireFields, version: number): readonly unknown[] {
   return Object.entries(fields)
     .filter(([, field]) => field.isIn(version) && field.tag === undefined)
     .map(([name, field]) => [plain(name), field.isNullable, ...ourType(field, version)])
@@ -67,7 +67,7 @@ describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", asyn
 
   test.each(named)("%s has the same fields in each version", (api, definition) => {
     const request = read(`${api}Request`)
-    const answer = read(`${api}Response`)
+    const response = read(`${api}Response`)
     const flexible = Number.isFinite(definition.flexibleSince) ? `${definition.flexibleSince}+` : "none"
     expect([definition.key, flexible]).toEqual([request.apiKey, request.flexibleVersions])
     const [first, last] = definition.versions
@@ -78,7 +78,9 @@ describe.each(["kafka-3.9.1", "kafka-4.4.0"] as const)("the schemas of %s", asyn
     if (!inPart.includes(api)) expect(`${shared[0]}-${shared.at(-1)}`.replace("0-0", "0")).toBe(request.validVersions)
     for (const version of shared) {
       expect(ours(definition.request, version), `request ${version}`).toEqual(theirs(request, request.fields, version))
-      expect(ours(definition.answer, version), `answer ${version}`).toEqual(theirs(answer, answer.fields, version))
+      expect(ours(definition.response, version), `answer ${version}`).toEqual(
+        theirs(response, response.fields, version),
+      )
     }
   })
 })

@@ -3,9 +3,9 @@ import type { RequestVector } from "../../src/commands/vectors/vector.ts"
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../src/real-servers/zookeeper-ensemble.ts"
 import { addressOf } from "../../src/real-servers/zookeeper-server.ts"
-import { History } from "../../src/wire/recorder/history.ts"
+import { HistoryRecorder } from "../../src/wire/recorder/history.ts"
 import { ZooKeeperClient } from "../../src/wire/recorder/zookeeper.ts"
-import type { Operation } from "../../src/wire/zookeeper/operations.ts"
+import type { ZooKeeperWireOperation } from "../../src/wire/zookeeper/operations.ts"
 import type { VectorTarget } from "../vector-target.ts"
 
 const root = "/vectors"
@@ -15,20 +15,20 @@ function below(path: unknown): string {
   return path === undefined || path === "/" ? root : `${root}${path}`
 }
 
-function operationOf({ process: _, allowed: __, ...request }: RequestVector): Operation {
+function operationOf({ process: _, allowed: __, ...request }: RequestVector): ZooKeeperWireOperation {
   const parts = request.operations as readonly { readonly path: string }[] | undefined
   if (parts !== undefined)
     return {
       ...request,
       operations: parts.map((part) => ({ ...part, path: below(part.path) })),
-    } as unknown as Operation
-  return { ...request, path: below(request.path) } as unknown as Operation
+    } as unknown as ZooKeeperWireOperation
+  return { ...request, path: below(request.path) } as unknown as ZooKeeperWireOperation
 }
 
 /** Three ZooKeeper servers, with sessions that move on when their server restarts. */
 export async function startZooKeeperTarget(): Promise<VectorTarget> {
   const ensemble = await ZooKeeperEnsemble.start()
-  const history = new History("zookeeper", {})
+  const history = new HistoryRecorder("zookeeper", {})
   const clients = [0, 1].map(
     (process) => new ZooKeeperClient(history, process, { forms: { create2: true, getChildren2: true }, hidden: [] }),
   )

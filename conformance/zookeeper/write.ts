@@ -1,10 +1,10 @@
 import { waitFor } from "../../src/real-servers/waiting.ts"
 import type { WriteOperation } from "../../src/wire/zookeeper/operations.ts"
-import { Session } from "../../src/wire/zookeeper/session.ts"
+import { ZooKeeperWireSession } from "../../src/wire/zookeeper/session.ts"
 
 /** Writes in a new session, as soon as the server on this port accepts one. */
 export async function writeAt(port: number, operation: WriteOperation): Promise<void> {
-  const session = new Session(30_000, { onWatch() {}, onDisconnect() {} })
+  const session = new ZooKeeperWireSession(30_000, { onWatch() {}, onDisconnect() {} })
   await waitFor("a session", () => session.connect(port), { pause: 10 })
   const { error } = await session.call(operation)
   session.drop()

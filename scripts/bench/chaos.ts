@@ -7,7 +7,7 @@ import { libraries } from "../../conformance/clients/libraries.ts"
 import { faultLabel } from "../../src/commands/chaos/catalogue.ts"
 import { runFaultPlan, testApplication } from "../../src/commands/chaos/library.ts"
 import type { ChaosReport, FaultPlan } from "../../src/commands/chaos/types.ts"
-import { chaosLines } from "../../src/commands/chaos/words.ts"
+import { formatChaosReport } from "../../src/commands/chaos/words.ts"
 import { packageRoot } from "../../src/support/package-root.ts"
 
 /* `npm run bench:chaos -- mistakes | fixed | correct | clients [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
@@ -26,7 +26,7 @@ const seed = Number(values.seed)
 const checks = Number(values.checks)
 
 function told(name: string, report: ChaosReport): ChaosReport {
-  console.error([`# ${name}`, ...chaosLines(report)].join("\n"))
+  console.error([`# ${name}`, ...formatChaosReport(report)].join("\n"))
   return report
 }
 

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util"
 import { lockBugs, lockCommand } from "../../conformance/locks/bugs.ts"
 import { testLocks } from "../../src/commands/chaos/library.ts"
-import { chaosLines } from "../../src/commands/chaos/words.ts"
+import { formatChaosReport } from "../../src/commands/chaos/words.ts"
 
 /* `npm run bench:locks -- [--fixed] [--seed N]… [NAME…]` prints rows for BENCHMARKS.md on stdout, and each report on stderr. */
 const { values, positionals: names } = parseArgs({
@@ -14,7 +14,7 @@ if (chosen.length < names.length) throw new Error(`Name any of ${Object.keys(loc
 for (const [name, bug] of chosen)
   for (const seed of values.seed) {
     const report = await testLocks(lockCommand(bug, values.fixed), { seed: Number(seed) })
-    console.error([`# ${name}, seed ${seed}`, ...chaosLines(report)].join("\n"))
+    console.error([`# ${name}, seed ${seed}`, ...formatChaosReport(report)].join("\n"))
     const { failure, verdict, seconds } = report
     const cells = failure
       ? [

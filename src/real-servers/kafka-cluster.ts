@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from "node:fs"
 import { delimiter, join } from "node:path"
-import { type CallOptions, Connection } from "../wire/kafka/connection.ts"
-import { type Answers, type Api, namedVersions, type Requests } from "../wire/kafka/messages.ts"
-import { Session } from "../wire/zookeeper/session.ts"
+import { type CallOptions, KafkaConnection } from "../wire/kafka/connection.ts"
+import { type Api, type KafkaRequests, type KafkaResponses, namedVersions } from "../wire/kafka/messages.ts"
+import { ZooKeeperWireSession } from "../wire/zookeeper/session.ts"
 import { type Jars, jarsOf } from "./jars.ts"
 import { format, replaceDisk } from "./kafka-format.ts"
 import { type ClusterPlan, ClusterPorts, settingsOf, usesZooKeeper } from "./kafka-settings.ts"
@@ -92,17 +92,17 @@ export class KafkaCluster {
   }
 
   /** Undefined if nobody answers. */
-  connect(server: number, timeout?: number): Promise<Connection | undefined> {
-    return Connection.open({ host: "127.0.0.1", port: this.port(server) }, { timeout }).catch(() => undefined)
+  connect(server: number, timeout?: number): Promise<KafkaConnection | undefined> {
+    return KafkaConnection.open({ host: "127.0.0.1", port: this.port(server) }, { timeout }).catch(() => undefined)
   }
 
   /** Sends one request on a connection of its own, in a version that names topics. Undefined if no response came. */
   async ask<A extends Api>(
     server: number,
     api: A,
-    request: Requests[A],
+    request: KafkaRequests[A],
     options?: CallOptions & { readonly connectTimeout?: number },
-  ): Promise<Answers[A] | undefined> {
+  ): Promise<KafkaResponses[A] | undefined> {
     const connection = await this.connect(server, options?.connectTimeout)
     const reply = await connection?.call(api, request, {
       ...options,
@@ -126,7 +126,7 @@ export class KafkaCluster {
    * broker, but it has forgotten what it had not sent yet.
    */
   async replaceController(): Promise<void> {
-    const session = new Session(5000, { onWatch: () => {}, onDisconnect: () => {} })
+    const session = new ZooKeeperWireSession(5000, { onWatch: () => {}, onDisconnect: () => {} })
     const term = async () => (await session.call({ f: "get", path: "/controller_epoch" })).value
     await session.connect(this.#zookeeper.clientPort)
     const before = await term()

@@ -1,5 +1,5 @@
 import type { Address } from "../wire/dial.ts"
-import { type Mode, modeAt } from "../wire/zookeeper/mode.ts"
+import { fetchServerMode, type ZooKeeperServerMode } from "../wire/zookeeper/mode.ts"
 import type { ServerProcesses, Settings } from "./server-processes.ts"
 
 export interface ZooKeeperServer {
@@ -59,5 +59,5 @@ export function startZooKeeper(
 
 export const addressOf = ({ clientPort }: ZooKeeperServer): Address => ({ host: "127.0.0.1", port: clientPort })
 
-export const modeOf = (server: ZooKeeperServer): Promise<Mode | undefined> =>
-  modeAt(addressOf(server), { timeout: 1000 })
+export const modeOf = (server: ZooKeeperServer): Promise<ZooKeeperServerMode | undefined> =>
+  fetchServerMode(addressOf(server), { timeout: 1000 })

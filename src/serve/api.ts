@@ -5,14 +5,14 @@ import { withReadCommitted } from "../model/served/transaction-index.ts"
 import type { Address } from "../wire/dial.ts"
 import { type ErrorName, errorCode } from "../wire/kafka/errors.ts"
 import { type StructOf, uuid } from "../wire/kafka/fields.ts"
-import type { Answers, Api, apis, Sparse } from "../wire/kafka/messages.ts"
-import type { Server } from "./server.ts"
-import { type Topic, topicsAt } from "./topic-index.ts"
-import type { Refused } from "./topics.ts"
+import type { Api, apis, KafkaResponses, Sparse } from "../wire/kafka/messages.ts"
+import type { ClusterServer } from "./server.ts"
+import { type ServedTopic, topicsAt } from "./topic-index.ts"
+import type { ApiError } from "./topics.ts"
 
 /** Where and how a request has arrived. */
-export interface Arrived {
-  readonly server: Server
+export interface BrokerRequestContext {
+  readonly server: ClusterServer
   readonly addresses: ReadonlyMap<BrokerId, Address>
   readonly broker: BrokerId
   readonly version: number
@@ -22,33 +22,33 @@ export interface Arrived {
   isOpen(): boolean
 }
 
-export type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
-export type AnswerOf<A extends Api> = Sparse<Answers[A]>
+export type ApiRequest<A extends Api> = StructOf<(typeof apis)[A]["request"]>
+export type ApiResponse<A extends Api> = Sparse<KafkaResponses[A]>
 
 /** A write with acks=0 gets no response. If it fails, its connection closes. */
-type Outcome<A extends Api> = AnswerOf<A> | "silence" | "close"
+type HandlerResult<A extends Api> = ApiResponse<A> | "silence" | "close"
 
 export interface ServedApi<A extends Api = Api> {
   readonly api: A
   readonly versions: readonly [first: number, last: number]
   /** Hands the request to the model before it first waits. The cluster then settles. */
-  handle(request: RequestOf<A>, at: Arrived): Outcome<A> | Promise<Outcome<A>>
+  handle(request: ApiRequest<A>, context: BrokerRequestContext): HandlerResult<A> | Promise<HandlerResult<A>>
 }
 
-export const serves = <A extends Api>(
+export const defineApi = <A extends Api>(
   api: A,
   versions: ServedApi["versions"],
   handle: ServedApi<A>["handle"],
 ): ServedApi => ({ api, versions, handle }) as ServedApi
 
 /** The model has Kafka's names for errors, and a shorter one for NOT_LEADER_OR_FOLLOWER. */
-export type AnyError = ErrorName | "NOT_LEADER"
+export type ServedErrorName = ErrorName | "NOT_LEADER"
 
-export const code = (error: AnyError | null | undefined): number =>
+export const toErrorCode = (error: ServedErrorName | null | undefined): number =>
   errorCode(error === "NOT_LEADER" ? "NOT_LEADER_OR_FOLLOWER" : (error ?? "NONE"))
 
-export const errorFields = (refused: Refused | null) => ({
-  errorCode: code(refused?.[0]),
+export const errorFields = (refused: ApiError | null) => ({
+  errorCode: toErrorCode(refused?.[0]),
   errorMessage: refused?.[1]?.slice(0, 1000) ?? null,
 })
 
@@ -60,13 +60,13 @@ export interface TopicReference {
   readonly topicId?: string
 }
 
-export type Unknown = "UNKNOWN_TOPIC_ID" | "UNKNOWN_TOPIC_OR_PARTITION"
+export type UnknownTopicError = "UNKNOWN_TOPIC_ID" | "UNKNOWN_TOPIC_OR_PARTITION"
 
 /** Finds a topic in the metadata of the broker, by its id or else by its name. */
 export function findTopic(
-  { server, broker }: Arrived,
+  { server, broker }: BrokerRequestContext,
   { name, topicId = uuid.fallback }: TopicReference,
-): Topic | Unknown {
+): ServedTopic | UnknownTopicError {
   const { byName, byUuid } = topicsAt(server, broker)
   return topicId === uuid.fallback
     ? (byName.get(name ?? "") ?? "UNKNOWN_TOPIC_OR_PARTITION")
@@ -74,28 +74,32 @@ export function findTopic(
 }
 
 export interface FoundPartition {
-  readonly topic: Topic
+  readonly topic: ServedTopic
   readonly partition: PartitionName
   readonly replica: Replica | null
 }
 
-export function findPartition(at: Arrived, reference: TopicReference, index: number): FoundPartition | Unknown {
-  const topic = findTopic(at, reference)
+export function findPartition(
+  context: BrokerRequestContext,
+  reference: TopicReference,
+  index: number,
+): FoundPartition | UnknownTopicError {
+  const topic = findTopic(context, reference)
   if (typeof topic === "string") return topic
   const partition = topic.partitions[index]
   return partition === undefined
     ? "UNKNOWN_TOPIC_OR_PARTITION"
-    : { topic, partition, replica: at.server.driver.replica(at.broker, partition) }
+    : { topic, partition, replica: context.server.driver.replica(context.broker, partition) }
 }
 
 /** The brokers as a consumer with an isolation level sees them. */
-export const seenWith = ({ server }: Arrived, isolationLevel: number): Kafka =>
+export const viewAtIsolation = ({ server }: BrokerRequestContext, isolationLevel: number): Kafka =>
   isolationLevel === 1 ? withReadCommitted(server.driver.kraft.kafka) : server.driver.kraft.kafka
 
 /** A broker forwards an administrator's request to the controller. */
-export function forwarded(
-  { server, broker }: Arrived,
-  ask: () => Refused | ErrorName | null,
+export function forwardToController(
+  { server, broker }: BrokerRequestContext,
+  ask: () => ApiError | ErrorName | null,
 ): ReturnType<typeof errorFields> {
   const result = server.driver.reachesController(broker) ? ask() : "REQUEST_TIMED_OUT"
   return errorFields(typeof result === "string" ? [result] : result)
@@ -106,7 +110,7 @@ export const liveBrokers = ({
   server,
   broker,
   addresses,
-}: Arrived): readonly (Address & { readonly nodeId: BrokerId })[] =>
+}: BrokerRequestContext): readonly (Address & { readonly nodeId: BrokerId })[] =>
   [...addresses]
     .filter(([id]) => server.driver.metadataAt(broker).brokers[id]?.isFenced === false)
     .map(([nodeId, address]) => ({ nodeId, ...address }))

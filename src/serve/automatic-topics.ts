@@ -2,25 +2,25 @@ import type { BrokerId } from "../model/broker/ids.ts"
 import { topicOf } from "../model/broker/names.ts"
 import { activeBrokers, placeReplicas } from "../model/kraft/controller/placement.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
-import type { Server } from "./server.ts"
-import type { Settings } from "./settings.ts"
+import type { ClusterServer } from "./server.ts"
+import type { ServedSettings } from "./settings.ts"
 import { topicsAt } from "./topic-index.ts"
-import { addTopic, isInternal, type Refused, type WantedTopic } from "./topics.ts"
+import { type ApiError, addTopic, isInternal, type TopicToCreate } from "./topics.ts"
 
 /** The partition whose leader is the coordinator. */
 export const coordinatorLogs = { groups: offsetsLog, transactions: transactionLog }
 
 /** Creates a topic that a request needs, with the brokers' defaults (AutoTopicCreationManager). */
-export function autoCreate(server: Server, name: string): Refused | null {
+export function autoCreate(server: ClusterServer, name: string): ApiError | null {
   if (!isInternal(name)) return addTopic(server, { name })
-  const refused = addTopic(server, { name, ...layoutOf(server, name) })
+  const refused = addTopic(server, { name, ...chooseLayout(server, name) })
   // A client sees only COORDINATOR_NOT_AVAILABLE.
   if (refused?.[0] === "INVALID_REPLICATION_FACTOR") server.warn(`Cannot create ${name}: ${refused[1]}.`)
   return refused
 }
 
 /** Creates a coordinator's topic unless it exists, and lets the coordinator load. Returns whether the topic exists then. */
-export function ensureInternalTopic(server: Server, kind: keyof typeof coordinatorLogs): boolean {
+export function ensureInternalTopic(server: ClusterServer, kind: keyof typeof coordinatorLogs): boolean {
   const name = topicOf(coordinatorLogs[kind])
   if (topicsAt(server).byName.has(name)) return true
   const refused = autoCreate(server, name)
@@ -29,27 +29,27 @@ export function ensureInternalTopic(server: Server, kind: keyof typeof coordinat
 }
 
 /** The coordinator or, while its topic does not exist, the broker that would become it. */
-export function expectedCoordinator(server: Server, kind: keyof typeof coordinatorLogs): BrokerId | null {
+export function expectedCoordinator(server: ClusterServer, kind: keyof typeof coordinatorLogs): BrokerId | null {
   const { kraft, metadata } = server.driver
   const partition = metadata.partitions[coordinatorLogs[kind]]
   if (partition !== undefined) return partition.leader
-  const layout = layoutOf(server, topicOf(coordinatorLogs[kind]))
+  const layout = chooseLayout(server, topicOf(coordinatorLogs[kind]))
   const start = { startIndex: layout.startIndex, shift: 0, firstPartition: 0 }
   return placeReplicas(kraft.kafka, metadata, layout, start)?.[0]?.[0] ?? null
 }
 
-type Layout = Pick<WantedTopic, "settings"> &
+type Layout = Pick<TopicToCreate, "settings"> &
   Readonly<Record<"partitions" | "replicationFactor" | "startIndex", number>>
 
 /** Placement counts only active brokers. The start follows that, so that the loss of another broker does not change the leader. */
-function layoutOf({ plan, driver }: Server, name: string): Layout {
+function chooseLayout({ plan, driver }: ClusterServer, name: string): Layout {
   const layout = name === topicOf(offsetsLog) ? offsetsTopic(plan.settings) : transactionsTopic(plan.settings)
   const active = activeBrokers(driver.kraft.kafka, driver.metadata)
   return { ...layout, startIndex: active.filter((broker) => broker <= layout.startIndex % plan.brokers).length }
 }
 
 /** Broker 2 leads it, so that a fault of the first topic's leader spares the coordinator. */
-const offsetsTopic = (settings: Settings): Layout => ({
+const offsetsTopic = (settings: ServedSettings): Layout => ({
   partitions: 1,
   startIndex: 1,
   replicationFactor: settings.number("offsets.topic.replication.factor"),
@@ -60,7 +60,7 @@ const offsetsTopic = (settings: Settings): Layout => ({
   ]),
 })
 
-const transactionsTopic = (settings: Settings): Layout => ({
+const transactionsTopic = (settings: ServedSettings): Layout => ({
   partitions: 1,
   startIndex: 2,
   replicationFactor: settings.number("transaction.state.log.replication.factor"),

@@ -1,8 +1,8 @@
 import { isIPv6, type Socket } from "node:net"
 import { QuorateError } from "../support/errors.ts"
 import type { Address } from "../wire/dial.ts"
-import { type Listener, listen } from "../wire/listen.ts"
-import { addressText, splitAddress } from "../wire/url.ts"
+import { listen, type TcpListener } from "../wire/listen.ts"
+import { formatAddress, splitAddress } from "../wire/url.ts"
 import type { ListenerOptions } from "./types.ts"
 import { refuse } from "./usage.ts"
 
@@ -15,14 +15,14 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 /** The ports of one listener. */
-interface PortRow {
+interface ListenerPorts {
   readonly bound: string[]
   close(): Promise<void>
 }
 
 /** All ports that a cluster or an ensemble has bound. */
 export class BoundPorts {
-  readonly #all = new Set<Listener>()
+  readonly #all = new Set<TcpListener>()
   readonly #node: string
   #isClosed = false
 
@@ -39,12 +39,12 @@ export class BoundPorts {
     options: ListenerOptions,
     addresses: Map<number, Address>,
     accept: (id: number, socket: Socket) => void,
-  ): Promise<PortRow> {
+  ): Promise<ListenerPorts> {
     const { host = loopback, port = 0 } = options
-    const advertised = advertisedBy(options)
+    const advertised = parseAdvertised(options)
     for (const [option, first = 0] of Object.entries({ port, advertise: advertised.port }))
       if (first + ids.length > 65536) refuse(`${option}: each ${this.#node} takes the next port, and the last is 65535`)
-    const own: Listener[] = []
+    const own: TcpListener[] = []
     const close = (): Promise<void> => this.#release(own.splice(0))
     for (const [index, id] of ids.entries()) {
       const one = await this.bind({ host, port: port && port + index }, (socket) => accept(id, socket)).catch((error) =>
@@ -53,17 +53,17 @@ export class BoundPorts {
       own.push(one)
       addresses.set(id, { ...advertised, port: advertised.port ? advertised.port + index : one.address.port })
     }
-    return { bound: own.map(({ address }) => addressText(address)), close }
+    return { bound: own.map(({ address }) => formatAddress(address)), close }
   }
 
-  async bind(address: Address, accept: (socket: Socket) => void): Promise<Listener> {
-    if ([...this.#all].some((one) => addressText(one.address) === addressText(address)))
+  async bind(address: Address, accept: (socket: Socket) => void): Promise<TcpListener> {
+    if ([...this.#all].some((one) => formatAddress(one.address) === formatAddress(address)))
       refuse(
-        `${addressText(address)} is needed twice. A listener takes one port for each ${this.#node}, so choose ports further apart`,
+        `${formatAddress(address)} is needed twice. A listener takes one port for each ${this.#node}, so choose ports further apart`,
       )
     const listener = await listen(accept, address).catch((cause: NodeJS.ErrnoException) => {
       const reason = reasons[`${cause.code}`] ?? cause.message
-      throw new QuorateError("USAGE", `cannot listen on ${addressText(address)}: ${reason}`, { cause })
+      throw new QuorateError("USAGE", `cannot listen on ${formatAddress(address)}: ${reason}`, { cause })
     })
     if (this.#isClosed) return listener.close().then(() => refuse("the cluster has stopped"))
     this.#all.add(listener)
@@ -75,13 +75,13 @@ export class BoundPorts {
     return this.#release([...this.#all])
   }
 
-  async #release(listeners: readonly Listener[]): Promise<void> {
+  async #release(listeners: readonly TcpListener[]): Promise<void> {
     await Promise.all(listeners.map((one) => one.close().then(() => this.#all.delete(one))))
   }
 }
 
 /** The host that clients connect to, and the first port if it is mapped. */
-export function advertisedBy({
+export function parseAdvertised({
   host = loopback,
   advertise = host,
 }: ListenerOptions): NonNullable<ReturnType<typeof splitAddress>> {

@@ -1,26 +1,26 @@
 import type { PartitionName } from "../model/broker/ids.ts"
 import type { GroupOffsetCommit } from "../model/groups/coordinator/requests.ts"
 import type { ServedOffsetCommit } from "../model/served/group-shard.ts"
-import type { Answers } from "../wire/kafka/messages.ts"
-import { type AnyError, type Arrived, code, type RequestOf } from "./api.ts"
+import type { KafkaResponses } from "../wire/kafka/messages.ts"
+import { type ApiRequest, type BrokerRequestContext, type ServedErrorName, toErrorCode } from "./api.ts"
 import { topicsToChange } from "./offset-topics.ts"
 
 type Request = Pick<
-  RequestOf<"TxnOffsetCommit">,
+  ApiRequest<"TxnOffsetCommit">,
   "memberId" | "groupInstanceId" | "generationIdOrMemberEpoch" | "topics"
 >
 
 /** Reads either kind of offset commit, and lets `send` hand it to the model. Unknown partitions never reach the coordinator. */
 export async function commitWith(
-  at: Arrived,
+  context: BrokerRequestContext,
   { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: generation, topics }: Request,
   hasIds: boolean,
-  send: (commit: GroupOffsetCommit<ServedOffsetCommit>) => Promise<AnyError | null>,
-): Promise<Pick<Answers["OffsetCommit"], "topics">> {
+  send: (commit: GroupOffsetCommit<ServedOffsetCommit>) => Promise<ServedErrorName | null>,
+): Promise<Pick<KafkaResponses["OffsetCommit"], "topics">> {
   const offsets: Record<PartitionName, ServedOffsetCommit> = {}
-  const metadataLengthMax = at.server.number("offset.metadata.max.bytes")
+  const metadataLengthMax = context.server.number("offset.metadata.max.bytes")
   let hasKnown = false
-  const read = topicsToChange(at, topics, hasIds).map(({ topic, entries }) => ({
+  const read = topicsToChange(context, topics, hasIds).map(({ topic, entries }) => ({
     topic,
     partitions: entries.map(({ entry, found }) => {
       const { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch } = entry
@@ -33,14 +33,16 @@ export async function commitWith(
     }),
   }))
   const errorCode = hasKnown
-    ? code(await send({ kind: "OffsetCommit", apiVersion: at.version, memberId, instanceId, generation, offsets }))
+    ? toErrorCode(
+        await send({ kind: "OffsetCommit", apiVersion: context.version, memberId, instanceId, generation, offsets }),
+      )
     : 0
   return {
     topics: read.map(({ topic, partitions }) => ({
       ...topic,
       partitions: partitions.map(({ partitionIndex, unknown, isTooLarge }) => ({
         partitionIndex,
-        errorCode: code(unknown) || errorCode || code(isTooLarge ? "OFFSET_METADATA_TOO_LARGE" : null),
+        errorCode: toErrorCode(unknown) || errorCode || toErrorCode(isTooLarge ? "OFFSET_METADATA_TOO_LARGE" : null),
       })),
     })),
   }

@@ -13,14 +13,14 @@ import { QuorateError } from "../support/errors.ts"
 import { formatSuggestion } from "../support/nearest.ts"
 import { readBatches, withoutAborted } from "../wire/kafka/records.ts"
 import { expectedCoordinator } from "./automatic-topics.ts"
-import { assignedIn } from "./consumer-codec.ts"
-import type { Server } from "./server.ts"
-import { type Topic, topicsAt } from "./topic-index.ts"
+import { decodeAssignment } from "./consumer-codec.ts"
+import type { ClusterServer } from "./server.ts"
+import { type ServedTopic, topicsAt } from "./topic-index.ts"
 import { isInternal } from "./topics.ts"
 import type { ClusterStatus, GroupStatus, RecordOptions, StoredRecord } from "./types.ts"
 
 /** A topic of applications. Throws for any other name. */
-export function topicNamed(server: Server, name: string): Topic {
+export function requireTopic(server: ClusterServer, name: string): ServedTopic {
   const { byName } = topicsAt(server)
   const topic = byName.get(name)
   if (topic !== undefined && !isInternal(name)) return topic
@@ -33,21 +33,21 @@ export function topicNamed(server: Server, name: string): Topic {
   )
 }
 
-export function partitionNamed(server: Server, topic: string, index: number): PartitionName {
-  const { partitions } = topicNamed(server, topic)
+export function requirePartition(server: ClusterServer, topic: string, index: number): PartitionName {
+  const { partitions } = requireTopic(server, topic)
   if (partitions[index] !== undefined) return partitions[index]
   throw new QuorateError("USAGE", `${topic}: expected a partition from 0 to ${partitions.length - 1}, found ${index}`)
 }
 
 /** Without a leader, nobody knows yet which records will stay. */
-export function runningLeader({ driver }: Server, partition: PartitionName): BrokerId {
+export function runningLeader({ driver }: ClusterServer, partition: PartitionName): BrokerId {
   const leader = driver.metadata.partitions[partition]?.leader
   if (leader && driver.replica(leader, partition)?.leadership) return leader
   throw new QuorateError("USAGE", `${partition} has no running leader. Restart its brokers, or elect one`)
 }
 
-export function storedRecords(
-  server: Server,
+export function readStoredRecords(
+  server: ClusterServer,
   topic: string,
   { isolation = "read_committed", encoding = "utf8" }: RecordOptions = {},
   starts: readonly number[] = [],
@@ -57,7 +57,7 @@ export function storedRecords(
   if (!["utf8", "base64"].includes(encoding))
     throw new QuorateError("USAGE", `encoding: expected utf8 or base64, found ${encoding}`)
   const text = (bytes: Buffer | null): string | null => bytes?.toString(encoding) ?? null
-  return topicNamed(server, topic).partitions.flatMap((name, partition) => {
+  return requireTopic(server, topic).partitions.flatMap((name, partition) => {
     const replica = server.driver.replica(runningLeader(server, name), name) as Replica
     const end = isolation === "read_committed" ? stableEndOf(replica) : replica.highWatermark
     const aborted =
@@ -81,7 +81,7 @@ export function storedRecords(
   })
 }
 
-export function committedOffsets(server: Server, group: string): Record<string, number> {
+export function committedOffsets(server: ClusterServer, group: string): Record<string, number> {
   if (server.driver.metadata.partitions[offsetsLog] === undefined) return {}
   const offsets = server.driver.groups.at(runningLeader(server, offsetsLog))?.groups.get(group)?.offsets
   return Object.fromEntries(Object.entries(offsets ?? {}).map(([partition, { offset }]) => [partition, Number(offset)]))
@@ -89,7 +89,7 @@ export function committedOffsets(server: Server, group: string): Record<string, 
 
 /** The assignment of a classic member can be anything. */
 const assignedTo = (member: ClassicMember | ConsumerMember): readonly string[] =>
-  "assigned" in member ? Object.keys(member.assigned) : assignedIn(member.assignment)
+  "assigned" in member ? Object.keys(member.assigned) : decodeAssignment(member.assignment)
 
 const groupStatus = (group: GroupMetadata): GroupStatus => ({
   protocol: group.type,
@@ -102,7 +102,7 @@ const groupStatus = (group: GroupMetadata): GroupStatus => ({
   })),
 })
 
-export function clusterStatus(server: Server, withInternal = false): Omit<ClusterStatus, "triggers" | "faults"> {
+export function clusterStatus(server: ClusterServer, withInternal = false): Omit<ClusterStatus, "triggers" | "faults"> {
   const { driver } = server
   const { metadata, brokers, quorum } = driver
   const groups = expectedCoordinator(server, "groups")

@@ -1,52 +1,52 @@
 import { transactionLog } from "../model/transactions/entries.ts"
-import type { Struct } from "../wire/kafka/codec.ts"
-import type { Received } from "../wire/kafka/server-side.ts"
-import { type Arrived, findTopic, type ServedApi } from "./api.ts"
-import { chosenError, failureOf } from "./faults/errors.ts"
+import type { MessageStruct } from "../wire/kafka/codec.ts"
+import type { ReceivedRequest } from "../wire/kafka/server-side.ts"
+import { type BrokerRequestContext, findTopic, type ServedApi } from "./api.ts"
+import { buildFailureResponse, parseErrorCode } from "./faults/errors.ts"
 import type { CaughtRequest, MessageFields, Moment } from "./faults/types.ts"
-import type { Watchers } from "./faults/watchers.ts"
+import type { RequestWatchers } from "./faults/watchers.ts"
 import { refuse } from "./usage.ts"
 
-type Outcome = Struct | "silence" | "close"
+type HandlerResult = MessageStruct | "silence" | "close"
 
 /** A request as watchers see it. */
-export type Caught = CaughtRequest & { canFail(code: number): boolean }
+export type WatchedRequest = CaughtRequest & { canFail(code: number): boolean }
 
 /** One request on its way through a broker, where watchers can lose, delay or fail it. */
-export class Exchange {
-  readonly #received: Received
-  readonly #at: Arrived
-  readonly #line: Pick<CaughtRequest, "listener" | "lose">
-  readonly #watchers: Watchers<Caught>
+export class BrokerExchange {
+  readonly #received: ReceivedRequest
+  readonly #context: BrokerRequestContext
+  readonly #connection: Pick<CaughtRequest, "listener" | "lose">
+  readonly #watchers: RequestWatchers<WatchedRequest>
   readonly #delays: Promise<unknown>[] = []
-  #failure: Outcome | undefined
+  #failure: HandlerResult | undefined
 
   constructor(
-    received: Received,
-    at: Arrived,
-    line: Pick<CaughtRequest, "listener" | "lose">,
-    watchers: Watchers<Caught>,
+    received: ReceivedRequest,
+    context: BrokerRequestContext,
+    connection: Pick<CaughtRequest, "listener" | "lose">,
+    watchers: RequestWatchers<WatchedRequest>,
   ) {
     this.#received = received
-    this.#at = at
-    this.#line = line
+    this.#context = context
+    this.#connection = connection
     this.#watchers = watchers
   }
 
-  async run(handle: ServedApi["handle"]): Promise<Outcome> {
+  async run(handle: ServedApi["handle"]): Promise<HandlerResult> {
     const { api, request } = this.#received
     const {
       server: { driver },
       broker,
       isOpen,
-    } = this.#at
+    } = this.#context
     const life = driver.incarnationOf(broker)
     this.#announce("received")
     if (!isOpen() && this.#delays.length === 0) return "close"
     for (const delay of this.#delays.splice(0)) await delay
     // A delayed request does not outlive the process of its broker.
     if (life !== driver.incarnationOf(broker)) return "close"
-    const pending = this.#failure ?? handle(request as never, this.#at)
+    const pending = this.#failure ?? handle(request as never, this.#context)
     if (this.#watchers.size > 0 && this.#failure === undefined) {
       // A leader appends the first write of a transaction only after it has asked the coordinator.
       if (api === "Produce" || api === "TxnOffsetCommit") driver.settle(transactionLog)
@@ -64,11 +64,11 @@ export class Exchange {
     if (this.#watchers.size > 0) this.#watchers.announce(this.#caught(response), moment)
   }
 
-  #caught(response: MessageFields | undefined): Caught {
+  #caught(response: MessageFields | undefined): WatchedRequest {
     const received = this.#received
-    const at = this.#at
-    const { server, broker, clientId, isOpen } = at
-    const { listener, lose } = this.#line
+    const context = this.#context
+    const { server, broker, clientId, isOpen } = context
+    const { listener, lose } = this.#connection
     const { api, request: body } = received
     return {
       api,
@@ -81,14 +81,15 @@ export class Exchange {
       lose,
       delay: (ms) => this.#delays.push(server.clock.sleep(ms)),
       hold: (until) => this.#delays.push(until),
-      canFail: (code) => failureOf(received, at, code) !== undefined,
+      canFail: (code) => buildFailureResponse(received, context, code) !== undefined,
       fail: (error) => {
         this.#failure =
-          failureOf(received, at, chosenError(error)) ?? refuse(`the response to this ${api} has no place for ${error}`)
+          buildFailureResponse(received, context, parseErrorCode(error)) ??
+          refuse(`the response to this ${api} has no place for ${error}`)
       },
       topicName(fields) {
         const name = `${fields.name ?? fields.topic ?? ""}`
-        const found = findTopic(at, { ...fields, name })
+        const found = findTopic(context, { ...fields, name })
         return typeof found === "string" ? name : found.name
       },
     }

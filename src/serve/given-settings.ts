@@ -1,10 +1,10 @@
 import { propertyName } from "../support/java-properties.ts"
-import { settingsIn } from "./pasted-settings.ts"
+import { parseSettings } from "./pasted-settings.ts"
 import { isBrokerSetting } from "./settings/initial.ts"
 import type { ClusterOptions } from "./types.ts"
 
 /** An entry of the options `settings` and `set`. */
-export interface Given {
+export interface GivenBrokerSetting {
   readonly written: string
   /** The name in Kafka's spelling. */
   readonly name: string
@@ -14,9 +14,9 @@ export interface Given {
 }
 
 /** Later entries take precedence. */
-export function givenSettings({ settings = "", set = {} }: ClusterOptions): readonly Given[] {
-  return [...Object.entries(settingsIn(settings, "settings")), ...Object.entries(set)].map(
-    ([written, given]): Given => {
+export function collectSettings({ settings = "", set = {} }: ClusterOptions): readonly GivenBrokerSetting[] {
+  return [...Object.entries(parseSettings(settings, "settings")), ...Object.entries(set)].map(
+    ([written, given]): GivenBrokerSetting => {
       const value = `${given}`
       if (!/^[A-Z_][A-Z\d]*(_|$)|^[a-z]+_proxy$/.test(written))
         return { written, name: written, value, kind: isBrokerSetting(written) ? "setting" : "rule" }
@@ -27,7 +27,7 @@ export function givenSettings({ settings = "", set = {} }: ClusterOptions): read
 }
 
 /** One note for all settings without effect. It has no values, because they can be passwords. */
-export function noteOnIgnored(names: readonly string[]): string {
+export function describeIgnored(names: readonly string[]): string {
   const isAboutAccess = names.some((name) => /listeners|advertised|ssl|sasl/i.test(name))
   const advice = isAboutAccess ? " Listeners, TLS and SASL have their own options: see quorate help serve." : ""
   return `These settings have no effect: ${names.join(", ")}.${advice}`

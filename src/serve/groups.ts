@@ -6,9 +6,9 @@ import type { GroupContext } from "../model/groups/coordinator/operation.ts"
 import type { GroupInput, GroupResponse } from "../model/groups/coordinator/requests.ts"
 import { renewsSession } from "../model/groups/coordinator/timers.ts"
 import type { ServedOffsetCommit } from "../model/served/group-shard.ts"
-import type { Answers } from "../wire/kafka/messages.ts"
-import type { Arrived } from "./api.ts"
-import { byTopic } from "./consumer-codec.ts"
+import type { KafkaResponses } from "../wire/kafka/messages.ts"
+import type { BrokerRequestContext } from "./api.ts"
+import { groupByTopic } from "./consumer-codec.ts"
 import { endDueJoinPhase, restartSession } from "./group-timers.ts"
 import { topicsAt } from "./topic-index.ts"
 
@@ -16,45 +16,50 @@ import { topicsAt } from "./topic-index.ts"
 export const groupWriteMs = 5000
 
 /** Hands a request to the group coordinator, and keeps the time for it. */
-export async function askGroup(
-  at: Arrived,
+export async function callGroupCoordinator(
+  context: BrokerRequestContext,
   groupId: string,
   input: GroupInput<ServedOffsetCommit>,
   more: Partial<GroupContext> = {},
 ): Promise<GroupResponse<ServedOffsetCommit>> {
-  const { server, broker } = at
+  const { server, broker } = context
   const refusal = validateGroupRequest(groupId, input, (name) => server.number(name))
   if (refusal !== null) return refusal
   const asked = server.driver.groups.submit(broker, groupId, input, more)
   if (input.kind === "JoinGroup" || input.kind === "RemoveMembers")
-    endDueJoinPhase(at, groupId, groupAtBroker(at, groupId))
+    endDueJoinPhase(context, groupId, groupAtBroker(context, groupId))
   const isHeld = input.kind === "JoinGroup" || input.kind === "SyncGroup"
   const response = await (isHeld
     ? asked
     : server.clock.within(groupWriteMs, asked, { error: "COORDINATOR_NOT_AVAILABLE" }))
-  const group = groupAtBroker(at, groupId)
+  const group = groupAtBroker(context, groupId)
   if (group && "memberId" in input && renewsSession(group, input, response.error))
-    restartSession(at, groupId, group, input.memberId)
+    restartSession(context, groupId, group, input.memberId)
   return response
 }
 
-export const groupAtBroker = ({ server, broker }: Arrived, groupId: string): GroupMetadata | undefined =>
+export const groupAtBroker = ({ server, broker }: BrokerRequestContext, groupId: string): GroupMetadata | undefined =>
   server.driver.groups.at(broker)?.groups.get(groupId)?.group ?? undefined
 
 /** Kafka 4.0 replaced the group coordinator. The old one reads some requests differently. */
-export const hasOldCoordinator = ({ server }: Arrived): boolean => server.plan.rules.group.isOldCoordinator === true
+export const hasOldCoordinator = ({ server }: BrokerRequestContext): boolean =>
+  server.plan.rules.group.isOldCoordinator === true
 
 /** A KIP-848 group names a member as Kafka names a topic: 16 bytes in Base64. */
 export const newConsumerId = (): string => randomBytes(16).toString("base64url")
 
 /** Without ACLs, everybody may read, delete and describe a group, and since 4.0 also describe and alter its settings. */
-export const groupOperations = (at: Arrived): number => (hasOldCoordinator(at) ? 0b1_0100_1000 : 0b1101_0100_1000)
+export const groupOperations = (context: BrokerRequestContext): number =>
+  hasOldCoordinator(context) ? 0b1_0100_1000 : 0b1101_0100_1000
 
-type Assignment = Answers["ConsumerGroupDescribe"]["groups"][number]["members"][number]["assignment"]
+type Assignment = KafkaResponses["ConsumerGroupDescribe"]["groups"][number]["members"][number]["assignment"]
 
 /** Partitions with the ids of their topics. */
-export const assignmentOf = ({ server, broker }: Arrived, names: readonly PartitionName[]): Assignment => ({
-  topicPartitions: byTopic(names).flatMap(({ topic: topicName, partitions }) => {
+export const toWireAssignment = (
+  { server, broker }: BrokerRequestContext,
+  names: readonly PartitionName[],
+): Assignment => ({
+  topicPartitions: groupByTopic(names).flatMap(({ topic: topicName, partitions }) => {
     const topicId = topicsAt(server, broker).byName.get(topicName)?.uuid
     return topicId === undefined ? [] : { topicId, topicName, partitions }
   }),

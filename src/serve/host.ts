@@ -1,19 +1,19 @@
-import { Clock } from "../wire/clock.ts"
+import { TimerClock } from "../wire/clock.ts"
 import { BoundPorts } from "./bound-ports.ts"
 
 /** Clients can cause any number of different warnings, and each one is remembered. */
 const warningsMax = 100
 
 /** What a served cluster or ensemble has of its process: timers, ports and a log. None of it outlives `stop`. */
-export class Host {
+export class ServerHost {
   readonly log: (line: string) => void
   /** Our own errors, and those of a user's function at a request. */
   readonly errors: unknown[] = []
-  readonly clock = new Clock((error) => this.fail(error))
+  readonly clock = new TimerClock((error) => this.fail(error))
   readonly bound: BoundPorts
   readonly stopped: Promise<void>
   requestStop = (): void => {}
-  readonly #said = new Set<string>()
+  readonly #warned = new Set<string>()
 
   constructor(node: "broker" | "server", log: (line: string) => void = () => {}) {
     this.log = log
@@ -34,8 +34,8 @@ export class Host {
 
   /** Clients retry, so each warning is logged only once. */
   warn(line: string): void {
-    if (this.#said.has(line) || this.#said.size >= warningsMax) return
-    this.#said.add(line)
+    if (this.#warned.has(line) || this.#warned.size >= warningsMax) return
+    this.#warned.add(line)
     this.log(line)
   }
 

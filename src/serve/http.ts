@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage } from "node:http"
 import { isIP } from "node:net"
 import { QuorateError } from "../support/errors.ts"
-import { addressText } from "../wire/url.ts"
-import { advertisedBy, loopback } from "./bound-ports.ts"
-import type { Host } from "./host.ts"
+import { formatAddress } from "../wire/url.ts"
+import { loopback, parseAdvertised } from "./bound-ports.ts"
+import type { ServerHost } from "./host.ts"
 import type { ClusterOptions } from "./types.ts"
 
 type Reply = readonly [status: number, body: unknown]
@@ -47,7 +47,7 @@ async function runCommand({ served }: HttpApi, request: IncomingMessage): Promis
   return [200, served.status()]
 }
 
-async function answer(api: HttpApi, request: IncomingMessage): Promise<Reply> {
+async function routeRequest(api: HttpApi, request: IncomingMessage): Promise<Reply> {
   const routes: Routes = {
     "POST /faults": () => runCommand(api, request),
     "POST /stop": () => [200, stopping],
@@ -62,11 +62,15 @@ async function answer(api: HttpApi, request: IncomingMessage): Promise<Reply> {
 }
 
 /** Offers the faults and the contents to tests in other languages. Returns the URL. */
-export async function serveHttp({ bound, requestStop }: Host, options: ClusterOptions, api: HttpApi): Promise<string> {
+export async function serveHttp(
+  { bound, requestStop }: ServerHost,
+  options: ClusterOptions,
+  api: HttpApi,
+): Promise<string> {
   const http = createServer(async (request, response) => {
     const [status, body] = isFromPage(request, api.addresses())
       ? [403, { error: "requests from web pages, and for other host names, are rejected" }]
-      : await answer(api, request).catch(
+      : await routeRequest(api, request).catch(
           (error: Error) => [error instanceof QuorateError ? 400 : 500, { error: error.message }] as const,
         )
     const [type, text] =
@@ -76,5 +80,5 @@ export async function serveHttp({ bound, requestStop }: Host, options: ClusterOp
   })
   const { host = loopback, http: port = 0 } = options
   const { address } = await bound.bind({ host, port }, (socket) => http.emit("connection", socket))
-  return `http://${addressText({ ...address, host: advertisedBy(options).host })}`
+  return `http://${formatAddress({ ...address, host: parseAdvertised(options).host })}`
 }

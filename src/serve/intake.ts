@@ -1,8 +1,8 @@
 import type { Socket } from "node:net"
-import { Garbled } from "../wire/garbled.ts"
-import type { Frames } from "../wire/message-socket.ts"
-import { Trouble } from "../wire/trouble.ts"
-import type { Host } from "./host.ts"
+import { DecodeError } from "../wire/garbled.ts"
+import type { FrameDecoder } from "../wire/message-socket.ts"
+import { ConnectionError } from "../wire/trouble.ts"
+import type { ServerHost } from "./host.ts"
 
 /** The bytes of all requests that have arrived in part, or wait for their turn. */
 const bufferedMax = 256 * 2 ** 20
@@ -10,29 +10,29 @@ const bufferedMax = 256 * 2 ** 20
 /** A connection with so many bytes behind the request that is being handled is not read. */
 const queuedMax = 2 ** 20
 
-export interface Reader {
+export interface RequestReader {
   readonly socket: Socket
-  readonly frames: Frames
-  /** May throw `Garbled`. */
+  readonly frames: FrameDecoder
+  /** May throw `DecodeError`. */
   handle(message: Buffer): Promise<void>
   /** Closes the connection, and tells the user why. */
   refuse(reason: string): void
 }
 
 /** Reads the requests of all connections within one memory limit. It hands on one request of a connection at a time. */
-export class Intake {
-  readonly #host: Host
+export class RequestIntake {
+  readonly #host: ServerHost
   readonly #limit: string
-  readonly #busy = new WeakSet<Reader>()
+  readonly #busy = new WeakSet<RequestReader>()
   #buffered = 0
 
   /** `limit` names the size of the largest request. */
-  constructor(host: Host, limit: string) {
+  constructor(host: ServerHost, limit: string) {
     this.#host = host
     this.#limit = limit
   }
 
-  read(reader: Reader): void {
+  read(reader: RequestReader): void {
     const { socket, frames } = reader
     socket.on("close", () => {
       this.#buffered -= frames.size
@@ -46,7 +46,7 @@ export class Intake {
     })
   }
 
-  async #work(reader: Reader): Promise<void> {
+  async #work(reader: RequestReader): Promise<void> {
     const { socket, frames } = reader
     this.#busy.add(reader)
     try {
@@ -58,9 +58,9 @@ export class Intake {
         if (socket.writableNeedDrain) await new Promise((resolve) => socket.once("drain", resolve))
       }
     } catch (error) {
-      if (error instanceof Trouble)
+      if (error instanceof ConnectionError)
         reader.refuse(`it sent TLS, another protocol, or a request of more than ${this.#limit}`)
-      else if (error instanceof Garbled) reader.refuse(error.message)
+      else if (error instanceof DecodeError) reader.refuse(error.message)
       else {
         this.#host.fail(error)
         socket.destroy()

@@ -4,12 +4,12 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { served } from "../../test/served.ts"
 import { isThorough } from "../../test/thorough.ts"
-import { Garbled } from "../wire/garbled.ts"
+import { DecodeError } from "../wire/garbled.ts"
 import { errorCode } from "../wire/kafka/errors.ts"
-import { type Field, struct } from "../wire/kafka/fields.ts"
+import { struct, type WireField } from "../wire/kafka/fields.ts"
 import { apis, writeRequest } from "../wire/kafka/messages.ts"
 import { crc32c } from "../wire/kafka/records/crc32c.ts"
-import { inspectBatch, onlyBatch } from "../wire/kafka/records/produced.ts"
+import { inspectBatch, readSingleBatch } from "../wire/kafka/records/produced.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
 import { readBatches, writeBatch } from "../wire/kafka/records.ts"
 import { readRequest } from "../wire/kafka/server-side.ts"
@@ -26,7 +26,7 @@ test("random bytes are a request or garbled", () => {
       try {
         return readRequest(Buffer.of(0, key, 0, version, 0, 0, 0, 1, 255, 255, ...body)).id === 1
       } catch (error) {
-        return error instanceof Garbled
+        return error instanceof DecodeError
       }
     },
   )
@@ -37,7 +37,7 @@ test("a damaged batch that is accepted can be read", () => {
   const property = fc.property(fc.integer({ min: 21, max: 76 }), fc.nat(255), (at, byte) => {
     const batch = writeBatch(["a", "b"]).fill(byte, at, at + 1)
     batch.writeUInt32BE(crc32c(batch.subarray(21)), 17)
-    const one = onlyBatch(batch, true)
+    const one = readSingleBatch(batch, true)
     const isRejected =
       typeof one === "string" || "error" in inspectBatch(one, { bytesMax: 1000, needsKeys: false, times: null })
     return isRejected || readBatches(batch)[0]?.records.length === 2
@@ -45,7 +45,7 @@ test("a damaged batch that is accepted can be read", () => {
   fc.assert(property, { seed: 1, numRuns: 500 })
 })
 
-function anyValue({ type, fallback }: Field<unknown>): fc.Arbitrary<unknown> {
+function anyValue({ type, fallback }: WireField<unknown>): fc.Arbitrary<unknown> {
   if (type.kind === "struct")
     return fc.record(Object.fromEntries(Object.entries(type.fields).map(([name, field]) => [name, anyValue(field)])))
   if (type.kind === "array")
@@ -112,10 +112,10 @@ test("commits do not count toward the limit of memory", async () => {
 
 test("partitions and connections have limits", async () => {
   const { call, dial, write } = await served({ set: { "max.connections": 1 } })
-  const answer = await call(2, "CreateTopics", {
+  const response = await call(2, "CreateTopics", {
     topics: [{ name: "huge", numPartitions: 2 ** 31 - 1, replicationFactor: 1 }],
   })
-  expect(answer?.topics[0]?.errorCode).toBe(errorCode("POLICY_VIOLATION"))
+  expect(response?.topics[0]?.errorCode).toBe(errorCode("POLICY_VIOLATION"))
   await once(dial(), "connect")
   expect(await write("a")).toBe("closed")
 })

@@ -1,14 +1,14 @@
 import { createSecureContext } from "node:tls"
 import { expect, onTestFinished, test } from "vitest"
 import { served } from "../../test/served.ts"
-import type { Access } from "../wire/access.ts"
+import type { ClientSecurity } from "../wire/access.ts"
 import { generateCertificate } from "../wire/certificates.ts"
 import type { Address } from "../wire/dial.ts"
-import { Connection } from "../wire/kafka/connection.ts"
+import { KafkaConnection } from "../wire/kafka/connection.ts"
 import { errorCode } from "../wire/kafka/errors.ts"
 import { negotiate } from "../wire/kafka/negotiation.ts"
 import { mechanisms } from "../wire/sasl.ts"
-import { addressText, splitAddress } from "../wire/url.ts"
+import { formatAddress, splitAddress } from "../wire/url.ts"
 import { type ClusterOptions, startCluster } from "./index.ts"
 
 const timeout = 600_000
@@ -16,11 +16,11 @@ const username = "a=b,ü"
 const users = { [username]: ["another", "secret"] }
 
 /** The brokers in the metadata that a client gets. */
-async function brokersVia(listener: { bound: string[] } | undefined, access: Access = {}) {
-  const connection = await Connection.open(splitAddress(`${listener?.bound[0]}`) as Address, { access, timeout })
+async function brokersVia(listener: { bound: string[] } | undefined, access: ClientSecurity = {}) {
+  const connection = await KafkaConnection.open(splitAddress(`${listener?.bound[0]}`) as Address, { access, timeout })
   onTestFinished(() => connection.close())
-  const answer = await connection.call("Metadata", {})
-  return typeof answer === "string" ? answer : answer.brokers.map(addressText)
+  const response = await connection.call("Metadata", {})
+  return typeof response === "string" ? response : response.brokers.map(formatAddress)
 }
 
 const trusting = (ca?: string) => ({ context: createSecureContext({ ca }), checksCertificate: true, checksHost: true })

@@ -1,23 +1,23 @@
 import type { BrokerId } from "../model/broker/ids.ts"
 import { checkOptions } from "../support/validate.ts"
 import type { Address } from "../wire/dial.ts"
-import { addressText } from "../wire/url.ts"
-import { advertisedBy } from "./bound-ports.ts"
+import { formatAddress } from "../wire/url.ts"
+import { parseAdvertised } from "./bound-ports.ts"
 import type { ServedListener } from "./library.ts"
 import { listenerSchema, securityProtocols } from "./options.ts"
-import type { Ports } from "./ports.ts"
-import type { Server } from "./server.ts"
+import type { BrokerPorts } from "./ports.ts"
+import type { ClusterServer } from "./server.ts"
 import type { ClusterOptions, ListenerOptions, SecurityProtocol } from "./types.ts"
 import { refuse } from "./usage.ts"
 
 /** The listeners of a cluster. */
-export class Listeners {
+export class ClusterListeners {
   readonly byName: Record<string, ServedListener> = Object.create(null)
-  readonly #ports: Ports
-  readonly #server: Server
+  readonly #ports: BrokerPorts
+  readonly #server: ClusterServer
   readonly #options: ClusterOptions
 
-  constructor(ports: Ports, server: Server, options: ClusterOptions) {
+  constructor(ports: BrokerPorts, server: ClusterServer, options: ClusterOptions) {
     this.#ports = ports
     this.#server = server
     this.#options = options
@@ -27,11 +27,11 @@ export class Listeners {
     checkOptions(listenerSchema, options)
     if (name in this.byName) refuse(`there is already a listener called ${name}`)
     const { protocol = this.#protocolOf(name) } = options
-    const advertised = advertisedBy(options)
+    const advertised = parseAdvertised(options)
     const security =
       protocol === "PLAINTEXT"
         ? {}
-        : await (await import("./security.ts")).securityOf(protocol, advertised.host, this.#options)
+        : await (await import("./security.ts")).createSecurity(protocol, advertised.host, this.#options)
     const endpoint = { ...security, name, addresses: new Map<BrokerId, Address>() }
     const { bound, close } = await this.#server.bound.bindEach(
       this.#server.driver.brokers,
@@ -39,7 +39,7 @@ export class Listeners {
       endpoint.addresses,
       (broker, socket) => this.#ports.accept(endpoint, broker, socket),
     )
-    const brokers = [...endpoint.addresses.values()].map(addressText)
+    const brokers = [...endpoint.addresses.values()].map(formatAddress)
     this.byName[name] = {
       url: `kafka://${brokers.join()}`,
       brokers,

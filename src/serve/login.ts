@@ -1,10 +1,10 @@
-import { Garbled } from "../wire/garbled.ts"
+import { DecodeError } from "../wire/garbled.ts"
 import type { Api } from "../wire/kafka/messages.ts"
 import type { SaslStep } from "../wire/sasl-server.ts"
-import { type AnswerOf, code, errorFields, type RequestOf, type ServedApi } from "./api.ts"
+import { type ApiRequest, type ApiResponse, errorFields, type ServedApi, toErrorCode } from "./api.ts"
 
 /** The SASL authentication of one connection, with the states of Kafka's `SaslServerAuthenticator`. */
-export class Login {
+export class SaslLogin {
   isDone = false
   /** After SaslHandshake v0, tokens travel without a request around them. */
   isBare = false
@@ -17,19 +17,19 @@ export class Login {
     this.#mechanisms = mechanisms
   }
 
-  /** What handles a request before the client is admitted. Throws `Garbled` if the request is not allowed yet. */
+  /** What handles a request before the client is admitted. Throws `DecodeError` if the request is not allowed yet. */
   handlerOf(api: Api, usual: ServedApi["handle"]): ServedApi["handle"] {
     if (api === "ApiVersions" && !this.#step) return usual
     if (api === "SaslHandshake" && !this.#step)
-      return (request, { version }) => this.#choose(request as RequestOf<"SaslHandshake">, version)
+      return (request, { version }) => this.#choose(request as ApiRequest<"SaslHandshake">, version)
     if (api === "SaslAuthenticate" && this.#step)
       return (request) => {
-        const authBytes = this.reply((request as RequestOf<"SaslAuthenticate">).authBytes)
+        const authBytes = this.reply((request as ApiRequest<"SaslAuthenticate">).authBytes)
         return authBytes
           ? { authBytes }
           : errorFields(["SASL_AUTHENTICATION_FAILED", `Authentication failed: ${this.failure}`])
       }
-    throw new Garbled(`it sent ${api} before SASL authentication. Check the client's security.protocol`)
+    throw new DecodeError(`it sent ${api} before SASL authentication. Check the client's security.protocol`)
   }
 
   /** The server's next token, or undefined if the client is rejected. */
@@ -41,12 +41,12 @@ export class Login {
     return result && Buffer.from(result.reply)
   }
 
-  #choose({ mechanism }: RequestOf<"SaslHandshake">, version: number): AnswerOf<"SaslHandshake"> {
+  #choose({ mechanism }: ApiRequest<"SaslHandshake">, version: number): ApiResponse<"SaslHandshake"> {
     const mechanisms = [...this.#mechanisms.keys()]
     this.#step = this.#mechanisms.get(mechanism)
     this.isBare = version === 0
     if (this.#step) return { mechanisms }
     this.failure = `its SASL mechanism is not one of ${mechanisms.join(", ")}`
-    return { mechanisms, errorCode: code("UNSUPPORTED_SASL_MECHANISM") }
+    return { mechanisms, errorCode: toErrorCode("UNSUPPORTED_SASL_MECHANISM") }
   }
 }

@@ -1,6 +1,12 @@
 import { groupBy } from "../support/collections.ts"
 import { uuid } from "../wire/kafka/fields.ts"
-import { type Arrived, type FoundPartition, findPartition, type TopicReference, type Unknown } from "./api.ts"
+import {
+  type BrokerRequestContext,
+  type FoundPartition,
+  findPartition,
+  type TopicReference,
+  type UnknownTopicError,
+} from "./api.ts"
 
 type Named = Partial<Readonly<Record<"name" | "topic" | "topicId", string>>>
 
@@ -18,5 +24,9 @@ export function distinctPartitions<Topic extends Named, Entry>(
 }
 
 /** From version 13 on, Produce and Fetch name topics only by id. So the id zero is unknown like any other. */
-export const findLog = (at: Arrived, topic: TopicReference, index: number): FoundPartition | Unknown =>
-  at.version >= 13 && topic.topicId === uuid.fallback ? "UNKNOWN_TOPIC_ID" : findPartition(at, topic, index)
+export const findLog = (
+  context: BrokerRequestContext,
+  topic: TopicReference,
+  index: number,
+): FoundPartition | UnknownTopicError =>
+  context.version >= 13 && topic.topicId === uuid.fallback ? "UNKNOWN_TOPIC_ID" : findPartition(context, topic, index)

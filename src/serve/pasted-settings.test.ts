@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { served } from "../../test/served.ts"
-import { settingsIn } from "./pasted-settings.ts"
+import { parseSettings } from "./pasted-settings.ts"
 
 const expected = { KAFKA_NUM_PARTITIONS: "4", KAFKA_LISTENERS: "A://:1,B://:2" }
 
@@ -15,7 +15,7 @@ services:
   controller: { environment: { KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: controller } }
   kafka: { environment: { <<: *common, KAFKA_LISTENERS: "A://:1,B://:2" } }`,
 ])("%j is read", (text) => {
-  expect(settingsIn(text, "a.yml")).toEqual(expected)
+  expect(parseSettings(text, "a.yml")).toEqual(expected)
 })
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
   ["  KAFKA_A: A://:1,\n    B://:2", "A://:1, B://:2"],
   ["services:\n  ui: { image: kafka-ui }\n  b: { image: apache/kafka:4.1.0, environment: [KAFKA_A=1] }", "1"],
 ])("%j has the value %s", (text, value) => {
-  expect(settingsIn(text, "a.yml")).toEqual({ KAFKA_A: value })
+  expect(parseSettings(text, "a.yml")).toEqual({ KAFKA_A: value })
 })
 
 test.each([
@@ -32,7 +32,7 @@ test.each([
   ["services:\n  a: { image: a }\n  b: { image: b }", "expected a service with a broker's environment"],
   ["environment:\n  A: [", /^a.yml: .*line 2/],
 ])("%j is refused", (text, message) => {
-  expect(() => settingsIn(text, "a.yml")).toThrow(message)
+  expect(() => parseSettings(text, "a.yml")).toThrow(message)
 })
 
 test("pasted settings take effect, one note names the others, and their listeners open nothing", async () => {

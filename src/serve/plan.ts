@@ -4,8 +4,8 @@ import { kraftClusterConfig } from "../model/kraft/config.ts"
 import { createServedRules } from "../model/served/cluster.ts"
 import { QuorateError } from "../support/errors.ts"
 import { loadZstd } from "../wire/kafka/records/zstd.ts"
-import { type Given, givenSettings, noteOnIgnored } from "./given-settings.ts"
-import type { Server, ServerPlan } from "./server.ts"
+import { collectSettings, describeIgnored, type GivenBrokerSetting } from "./given-settings.ts"
+import type { ClusterServer, ServerPlan } from "./server.ts"
 import { brokerSettingNames, initialSettings } from "./settings/initial.ts"
 import { addTopic } from "./topics.ts"
 import type { ClusterOptions, TopicOptions } from "./types.ts"
@@ -17,13 +17,13 @@ const newestRules = createServedRules(
 )
 
 /** The rules and the settings that the options ask for. */
-export async function planOf(
+export async function createPlan(
   options: ClusterOptions,
 ): Promise<ServerPlan & { readonly ignoredSettings: readonly string[] }> {
   await loadZstd()
   const { brokers = 3, controllers = 3, kafka, memory = 512 * 2 ** 20, log = () => {} } = options
-  const given = givenSettings(options)
-  const valuesOf = (wanted: Given["kind"]): ReadonlyMap<string, string> =>
+  const given = collectSettings(options)
+  const valuesOf = (wanted: GivenBrokerSetting["kind"]): ReadonlyMap<string, string> =>
     new Map(given.filter(({ kind }) => kind === wanted).map(({ name, value }) => [name, value]))
   const rules = valuesOf("rule")
   // Profiles need all models and the rule book, which take longer to load than a cluster takes to start.
@@ -34,12 +34,12 @@ export async function planOf(
   const { settings, withoutEffect } = initialSettings(valuesOf("setting"), { ...chosen, brokers })
   const ignored = given.filter(({ kind, name }) => kind === "variable" || withoutEffect.includes(name))
   const ignoredSettings = [...new Set(ignored.map(({ written }) => written))]
-  if (ignored.length > 0) log(noteOnIgnored(ignoredSettings))
+  if (ignored.length > 0) log(describeIgnored(ignoredSettings))
   return { ...chosen, brokers, controllers, settings, ignoredSettings, memory, log }
 }
 
 /** Creates the topics that the options ask for. */
-export function addFirstTopics(server: Server, { topics = {} }: ClusterOptions): void {
+export function addFirstTopics(server: ClusterServer, { topics = {} }: ClusterOptions): void {
   for (const [name, given] of Object.entries(topics)) {
     const { settings = {}, ...sizes }: TopicOptions = typeof given === "number" ? { partitions: given } : given
     const refused = addTopic(server, {

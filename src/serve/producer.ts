@@ -3,10 +3,10 @@ import { cached } from "../support/collections.ts"
 import { errorName } from "../wire/kafka/errors.ts"
 import { newBatch } from "../wire/kafka/records/batch.ts"
 import { writeBatches } from "../wire/kafka/records.ts"
-import type { AnswerOf } from "./api.ts"
+import type { ApiResponse } from "./api.ts"
 import { serveProduce } from "./apis/produce.ts"
-import { partitionNamed } from "./contents.ts"
-import type { Server } from "./server.ts"
+import { requirePartition } from "./contents.ts"
+import type { ClusterServer } from "./server.ts"
 import type { NewRecord } from "./types.ts"
 import { refuse } from "./usage.ts"
 
@@ -14,20 +14,20 @@ const retriable = /^(NETWORK|NOT_LEADER|NOT_ENOUGH|REQUEST_TIMED_OUT|UNKNOWN_TOP
 const backoffMs = 50
 
 /** An idempotent producer inside the server. Triggers do not see it, and a network partition of clients does not stop it. */
-export class Producer {
-  readonly #server: Server
+export class InternalProducer {
+  readonly #server: ClusterServer
   readonly #stamps = new Map<PartitionName, { readonly id: bigint; readonly epoch: number; sequence: number }>()
   readonly #queues = new Map<PartitionName, Promise<unknown>>()
   /** No id that the cluster hands out is so large. */
   #nextId = 2n ** 40n
 
-  constructor(server: Server) {
+  constructor(server: ClusterServer) {
     this.#server = server
   }
 
   /** Records of one partition are stored in the order of the calls. */
   async send(topic: string, record: NewRecord, timeoutMs = 30_000): Promise<number> {
-    const partition = partitionNamed(this.#server, topic, record.partition ?? 0)
+    const partition = requirePartition(this.#server, topic, record.partition ?? 0)
     const deadline = performance.now() + timeoutMs
     const deliver = (): Promise<number> => this.#deliver(topic, partition, record, deadline)
     const sent = Promise.resolve(this.#queues.get(partition)).then(deliver, deliver)
@@ -47,7 +47,7 @@ export class Producer {
       const asked = serveProduce.handle({ acks: -1, timeoutMs: 500, transactionalId: null, topicData } as never, at)
       server.driver.settle()
       const { errorCode, baseOffset = 0 } =
-        ((await asked) as AnswerOf<"Produce">).responses?.[0]?.partitionResponses?.[0] ?? {}
+        ((await asked) as ApiResponse<"Produce">).responses?.[0]?.partitionResponses?.[0] ?? {}
       if (!errorCode) {
         producer.sequence += 1
         return baseOffset

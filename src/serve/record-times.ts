@@ -5,26 +5,26 @@ import { directoryOf } from "../model/served/log-cleaner.ts"
 import { cached } from "../support/collections.ts"
 import { batchLayout } from "../wire/kafka/records/produced.ts"
 import { readBatches } from "../wire/kafka/records.ts"
-import type { Store } from "./store.ts"
+import type { BatchStore } from "./store.ts"
 
 /* The model has no timestamps, so they are read from the stored batches. */
 
-export type Position = Readonly<Record<"offset" | "timestamp" | "leaderEpoch", number>>
+export type TimestampedOffset = Readonly<Record<"offset" | "timestamp" | "leaderEpoch", number>>
 
 /** What Kafka's time index and producer state still know of deleted records. */
-interface Deleted {
-  latest?: Position | undefined
+interface DeletedRecordTimes {
+  latest?: TimestampedOffset | undefined
   /** By producer id. */
-  readonly lastBatches: Map<bigint, readonly Pick<Position, "offset" | "timestamp">[]>
+  readonly lastBatches: Map<bigint, readonly Pick<TimestampedOffset, "offset" | "timestamp">[]>
 }
 
-const deleted = new WeakMap<object, Deleted>()
+const deleted = new WeakMap<object, DeletedRecordTimes>()
 
-const deletedOf = (replica: Replica): Deleted =>
+const deletedOf = (replica: Replica): DeletedRecordTimes =>
   cached(deleted, directoryOf(replica), () => ({ lastBatches: new Map() }))
 
 /** The first record whose time is not before the given one. */
-export function firstRecordSince(store: Store, replica: Replica, time: number): Position | undefined {
+export function firstRecordSince(store: BatchStore, replica: Replica, time: number): TimestampedOffset | undefined {
   for (const { maxTimestamp, bytes, epoch: leaderEpoch } of store.batchesOf(replica, replica.log.length)) {
     const records = maxTimestamp >= time ? readBatches(bytes)[0]?.records : []
     const found = records?.find(({ timestamp, offset }) => timestamp >= time && offset >= replica.logStart)
@@ -34,7 +34,11 @@ export function firstRecordSince(store: Store, replica: Replica, time: number): 
 }
 
 /** The first record with the largest time (KIP-734). As in Kafka, it may be a deleted one. */
-export function latestRecord(store: Store, replica: Replica, end = replica.log.length): Position | undefined {
+export function latestRecord(
+  store: BatchStore,
+  replica: Replica,
+  end = replica.log.length,
+): TimestampedOffset | undefined {
   const before = deletedOf(replica).latest
   let time = before?.timestamp ?? 0
   for (const { maxTimestamp } of store.batchesOf(replica, end)) time = Math.max(time, maxTimestamp)
@@ -42,7 +46,7 @@ export function latestRecord(store: Store, replica: Replica, end = replica.log.l
 }
 
 /** The time with which one of a producer's last batches was appended, or −1. */
-export function timeOfBatch(store: Store, replica: Replica, producerId: bigint, offset: number): number {
+export function timeOfBatch(store: BatchStore, replica: Replica, producerId: bigint, offset: number): number {
   const remembered = deletedOf(replica)
     .lastBatches.get(producerId)
     ?.find((one) => one.offset === offset)
@@ -51,13 +55,13 @@ export function timeOfBatch(store: Store, replica: Replica, producerId: bigint, 
 }
 
 /** Must be called before DeleteRecords deletes the records below `end`. Kafka keeps their segment. */
-export function rememberTimes(store: Store, replica: Replica, end: number): void {
+export function rememberTimes(store: BatchStore, replica: Replica, end: number): void {
   deletedOf(replica).latest = latestRecord(store, replica, end)
   rememberProducerTimes(store, replica, end)
 }
 
 /** Must be called before any record below `end` is removed. A marker can follow each batch. */
-export function rememberProducerTimes(store: Store, replica: Replica, end: number): void {
+export function rememberProducerTimes(store: BatchStore, replica: Replica, end: number): void {
   const { lastBatches } = deletedOf(replica)
   for (const { bytes, first: offset, maxTimestamp: timestamp } of store.batchesOf(replica, end)) {
     const id = bytes.readBigInt64BE(batchLayout.producerId)

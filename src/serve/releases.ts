@@ -3,10 +3,10 @@ import type { ServedApi } from "./api.ts"
 import type { ServerPlan } from "./server.ts"
 
 /** A minor release of Kafka as one number, so that two can be compared: 3.9.1 is 309. */
-export type Release = number
+export type MinorReleaseNumber = number
 
 /** A plan without a version has the newest release. */
-export function releaseOf({ version = "4.4.0" }: Pick<ServerPlan, "version">): Release {
+export function releaseOf({ version = "4.4.0" }: Pick<ServerPlan, "version">): MinorReleaseNumber {
   const [major, minor] = version.split(".")
   return Number(major) * 100 + Number(minor)
 }
@@ -14,7 +14,7 @@ export function releaseOf({ version = "4.4.0" }: Pick<ServerPlan, "version">): R
 type ByApi = { readonly [api: string]: number }
 
 /** The first version that each release added to an API, from the message schemas in kafka-clients. */
-const added: { readonly [release: Release]: ByApi } = {
+const added: { readonly [release: MinorReleaseNumber]: ByApi } = {
   305: { Fetch: 14, ListOffsets: 8 },
   306: { AddPartitionsToTxn: 4 },
   307: {
@@ -74,7 +74,9 @@ const kept: ByApi = {
 }
 
 /** The versions of a handler that a release has. Those of KIP-890 follow the model's rule, which came with 4.0. The range may be empty. */
-export function versionsIn(plan: Pick<ServerPlan, "rules" | "version">): (served: ServedApi) => ServedApi["versions"] {
+export function createVersionFilter(
+  plan: Pick<ServerPlan, "rules" | "version">,
+): (served: ServedApi) => ServedApi["versions"] {
   const release = releaseOf(plan)
   const later = Object.entries(added).filter(([since]) => Number(since) > release)
   const firstMissing: ByApi = Object.assign({}, ...later.map(([, apis]) => apis).reverse())
@@ -87,7 +89,7 @@ export function versionsIn(plan: Pick<ServerPlan, "rules" | "version">): (served
 }
 
 /** The newest `metadata.version` of each release (MetadataVersion.LATEST_PRODUCTION). */
-const metadataVersions: { readonly [release: Release]: number } = {
+const metadataVersions: { readonly [release: MinorReleaseNumber]: number } = {
   303: 7,
   304: 8,
   305: 11,
@@ -111,10 +113,10 @@ interface Feature {
 }
 
 /** The features of a new cluster. Those of share groups and Streams groups are left out, so that no client tries them. */
-export function featuresOf(plan: Pick<ServerPlan, "rules" | "version">): readonly Feature[] {
+export function listFeatures(plan: Pick<ServerPlan, "rules" | "version">): readonly Feature[] {
   const release = releaseOf(plan)
   const newest = metadataVersions[release] ?? 0
-  const optional = (name: string, since: Release, maxVersion: number, isOn: boolean): readonly Feature[] =>
+  const optional = (name: string, since: MinorReleaseNumber, maxVersion: number, isOn: boolean): readonly Feature[] =>
     isOn || release >= since ? [{ name, minVersion: 0, maxVersion, level: isOn ? maxVersion : 0 }] : []
   return [
     { name: "metadata.version", minVersion: release < 400 ? 1 : 7, maxVersion: newest, level: newest },

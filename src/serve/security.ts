@@ -5,7 +5,7 @@ import type { ClusterOptions, SecurityProtocol } from "./types.ts"
 import { refuse } from "./usage.ts"
 
 /** What a listener demands of its clients. */
-export interface Security {
+export interface ListenerSecurity {
   readonly tls?: SecureContext
   /** The CA of a generated certificate. */
   readonly ca?: string
@@ -13,32 +13,32 @@ export interface Security {
 }
 
 /** A generated certificate is valid for loopback and for `host`. */
-export async function securityOf(
+export async function createSecurity(
   protocol: SecurityProtocol,
   host: string,
   { tls, users }: ClusterOptions,
-): Promise<Security> {
+): Promise<ListenerSecurity> {
   const passwords = new Map(Object.entries(users ?? {}).map(([name, given]) => [name, [given].flat()]))
   const sasl = protocol.startsWith("SASL") && { mechanisms: serverMechanisms(passwords) }
   if (sasl && passwords.size === 0) refuse(`${protocol} needs at least one user with a password`)
   if (!protocol.endsWith("SSL")) return { ...sasl }
-  if (typeof tls === "object") return { ...sasl, tls: contextOf(tls) }
+  if (typeof tls === "object") return { ...sasl, tls: createTlsContext(tls) }
   const { generateCertificate } = await import("../wire/certificates.ts")
   const { ca, ...identity } = await generateCertificate([...new Set([host, "localhost", "127.0.0.1", "::1"])])
-  return { ...sasl, ca, tls: contextOf(identity) }
+  return { ...sasl, ca, tls: createTlsContext(identity) }
 }
 
-function contextOf({ cert, key }: Readonly<Record<"cert" | "key", string>>): SecureContext {
-  const certificate = expecting("a certificate in PEM format", () => new X509Certificate(cert))
+function createTlsContext({ cert, key }: Readonly<Record<"cert" | "key", string>>): SecureContext {
+  const certificate = readOrReject("a certificate in PEM format", () => new X509Certificate(cert))
   // Without a passphrase, OpenSSL might ask for one on the terminal.
-  const privateKey = expecting("an unencrypted private key in PEM format", () =>
+  const privateKey = readOrReject("an unencrypted private key in PEM format", () =>
     createPrivateKey({ key, passphrase: "" }),
   )
   if (!certificate.checkPrivateKey(privateKey)) refuse("tls: the key does not belong to the first certificate")
-  return expecting("a certificate and a key that OpenSSL accepts", () => createSecureContext({ cert, key }))
+  return readOrReject("a certificate and a key that OpenSSL accepts", () => createSecureContext({ cert, key }))
 }
 
-function expecting<T>(what: string, read: () => T): T {
+function readOrReject<T>(what: string, read: () => T): T {
   try {
     return read()
   } catch (error) {

@@ -4,9 +4,9 @@ import type { PartitionName } from "../model/broker/ids.ts"
 import type { ServedRules } from "../model/served/cluster.ts"
 import type { TransactionalId } from "../model/transactions/entries.ts"
 import { consumerCodec } from "./consumer-codec.ts"
-import { Host } from "./host.ts"
-import type { BrokerSetting, Settings } from "./settings.ts"
-import { Store } from "./store.ts"
+import { ServerHost } from "./host.ts"
+import type { BrokerSetting, ServedSettings } from "./settings.ts"
+import { BatchStore } from "./store.ts"
 
 export interface ServerPlan {
   readonly rules: ServedRules
@@ -14,16 +14,16 @@ export interface ServerPlan {
   readonly version?: string
   readonly brokers: number
   readonly controllers: number
-  readonly settings: Settings
+  readonly settings: ServedSettings
   readonly memory: number
   readonly log: (line: string) => void
 }
 
 /** A running model, and all that its brokers need beside it to respond on the wire. */
-export class Server extends Host {
+export class ClusterServer extends ServerHost {
   readonly plan: ServerPlan
   readonly driver: ServedDriver
-  readonly store: Store
+  readonly store: BatchStore
   /** The id of the cluster. Those of its topics begin with the same digits. */
   readonly uuid: string = randomUUID()
   readonly transactionTimeouts = new Map<TransactionalId, number>()
@@ -38,7 +38,7 @@ export class Server extends Host {
   constructor(plan: ServerPlan) {
     super("broker", plan.log)
     this.plan = plan
-    this.store = new Store(plan.memory, () => this.driver.liveBatches())
+    this.store = new BatchStore(plan.memory, () => this.driver.liveBatches())
     this.driver = new ServedDriver(plan.rules, plan, {
       codec: consumerCodec,
       fencesAtOnce: this.number("broker.session.timeout.ms") === 0,

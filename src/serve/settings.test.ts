@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { served } from "../../test/served.ts"
 import { errorName } from "../wire/kafka/errors.ts"
-import { tableOf } from "./settings/catalogue.ts"
-import { mistakeInOverrides } from "./settings/checks.ts"
-import { mistakeInValue } from "./settings/values.ts"
-import { effectiveSettings, Settings } from "./settings.ts"
+import { loadTable } from "./settings/catalogue.ts"
+import { validateOverrides } from "./settings/checks.ts"
+import { validateValue } from "./settings/values.ts"
+import { effectiveSettings, ServedSettings } from "./settings.ts"
 import type { ClusterOptions } from "./types.ts"
 
 const topic = 2
@@ -31,9 +31,9 @@ async function administered(options?: ClusterOptions) {
 }
 
 test("each default is valid, and each name that is referred to exists", () => {
-  const all = (["broker", "topic", "group", "metrics"] as const).flatMap(tableOf)
-  expect(all.flatMap((one) => (one.fallback && mistakeInValue(one.name, one, one.fallback)) || [])).toEqual([])
-  const known = new Set(tableOf("broker").map(({ name }) => name))
+  const all = (["broker", "topic", "group", "metrics"] as const).flatMap(loadTable)
+  expect(all.flatMap((one) => (one.fallback && validateValue(one.name, one, one.fallback)) || [])).toEqual([])
+  const known = new Set(loadTable("broker").map(({ name }) => name))
   expect(
     [...effectiveSettings, ...all.flatMap(({ synonym }) => synonym ?? [])].filter((name) => !known.has(name)),
   ).toEqual([])
@@ -51,13 +51,13 @@ test.each([
 ])("a topic takes %s in the releases %j", (text, releases) => {
   const overrides = new Map(text.split(" ").map((one) => one.split("=") as [string, string]))
   expect(
-    [309, 404].filter((release) => !mistakeInOverrides(new Settings(release, new Map()), "topic", overrides)),
+    [309, 404].filter((release) => !validateOverrides(new ServedSettings(release, new Map()), "topic", overrides)),
   ).toEqual(releases)
 })
 
 test("timestamps ahead have a limit only from 4.0 on", () => {
   const limits = [303, 309, 400].map((release) =>
-    new Settings(release, new Map()).ofTopic("t", "message.timestamp.after.max.ms"),
+    new ServedSettings(release, new Map()).ofTopic("t", "message.timestamp.after.max.ms"),
   )
   expect(limits.map(Number)).toEqual([2 ** 63, 2 ** 63, 3_600_000])
 })

@@ -1,6 +1,6 @@
 import { cached } from "../support/collections.ts"
-import type { Release } from "./releases.ts"
-import { catalogueOf, familyOf, type Kind, type Setting, tableOf } from "./settings/catalogue.ts"
+import type { MinorReleaseNumber } from "./releases.ts"
+import { familyOf, loadCatalogue, loadTable, type SettingDefinition, type SettingScope } from "./settings/catalogue.ts"
 
 /** The broker settings that have an effect. All others are only checked, stored and described. */
 export const effectiveSettings = [
@@ -58,13 +58,13 @@ export const effectiveSettings = [
 export type BrokerSetting = (typeof effectiveSettings)[number]
 
 /** The values that are set for one broker, topic or group. */
-export type Overrides = ReadonlyMap<string, string>
+export type SettingOverrides = ReadonlyMap<string, string>
 
 /** The numbers of Kafka's `ConfigSource`. */
 export const sources = { topic: 1, broker: 2, cluster: 3, static: 4, fallback: 5, metrics: 7, group: 8 }
 
 /** A value, and where it is set. */
-export interface Sourced {
+export interface SourcedValue {
   readonly name: string
   readonly value: string
   readonly source: number
@@ -73,14 +73,14 @@ export interface Sourced {
 /** The name of the broker resource that holds the dynamic defaults of all brokers. */
 export const allBrokers = ""
 
-const none: Overrides = new Map()
+const none: SettingOverrides = new Map()
 const units: Readonly<Record<string, number>> = { minutes: 60_000, hours: 3_600_000 }
 
 /** The static and dynamic settings of a cluster, with Kafka's order of precedence. */
-export class Settings {
-  readonly release: Release
-  readonly static: Overrides
-  readonly #dynamic: Record<Kind, Map<string, Overrides>> = {
+export class ServedSettings {
+  readonly release: MinorReleaseNumber
+  readonly static: SettingOverrides
+  readonly #dynamic: Record<SettingScope, Map<string, SettingOverrides>> = {
     broker: new Map(),
     topic: new Map(),
     group: new Map(),
@@ -90,7 +90,7 @@ export class Settings {
   readonly #defaults = new Map<string, string>()
   #size = 0
 
-  constructor(release: Release, fixed: Overrides) {
+  constructor(release: MinorReleaseNumber, fixed: SettingOverrides) {
     this.release = release
     this.static = fixed
   }
@@ -121,27 +121,27 @@ export class Settings {
   }
 
   /** The value in the whole cluster. A release without the setting behaves as its first default says. */
-  defaultOf(kind: Kind, name: string): string {
+  defaultOf(kind: SettingScope, name: string): string {
     return cached(this.#defaults, name, () => {
-      const setting = this.catalogue(kind).get(name) ?? tableOf(kind).find((one) => one.name === name)
+      const setting = this.catalogue(kind).get(name) ?? loadTable(kind).find((one) => one.name === name)
       return (this.inherited(setting?.synonym ?? name)?.value ?? setting?.fallback ?? "").trim()
     })
   }
 
-  catalogue(kind: Kind): ReadonlyMap<string, Setting> {
-    return catalogueOf(kind, this.release)
+  catalogue(kind: SettingScope): ReadonlyMap<string, SettingDefinition> {
+    return loadCatalogue(kind, this.release)
   }
 
   /** The resources that have overrides. */
-  resources(kind: Kind): readonly string[] {
+  resources(kind: SettingScope): readonly string[] {
     return [...this.#dynamic[kind].keys()]
   }
 
-  overrides(kind: Kind, resource: string): Overrides {
+  overrides(kind: SettingScope, resource: string): SettingOverrides {
     return this.#dynamic[kind].get(resource) ?? none
   }
 
-  replace(kind: Kind, resource: string, overrides = none): void {
+  replace(kind: SettingScope, resource: string, overrides = none): void {
     this.#size += sizeOf(resource, overrides) - sizeOf(resource, this.overrides(kind, resource))
     if (overrides.size === 0) this.#dynamic[kind].delete(resource)
     else this.#dynamic[kind].set(resource, overrides)
@@ -149,8 +149,8 @@ export class Settings {
   }
 
   /** All values of a broker setting and its synonyms. The first one wins. */
-  layers(setting: string, broker = allBrokers): readonly Sourced[] {
-    const layer = (source: number, valueAt: (name: string) => string | null | undefined): readonly Sourced[] =>
+  layers(setting: string, broker = allBrokers): readonly SourcedValue[] {
+    const layer = (source: number, valueAt: (name: string) => string | null | undefined): readonly SourcedValue[] =>
       familyOf(setting).flatMap((name) => {
         const value = valueAt(name)
         return typeof value === "string" ? { name, value, source } : []
@@ -164,7 +164,7 @@ export class Settings {
   }
 
   /** The value that a topic or a group inherits from a broker setting, in the unit of that setting. */
-  inherited(setting: string, broker = allBrokers): Sourced | undefined {
+  inherited(setting: string, broker = allBrokers): SourcedValue | undefined {
     const [first] = this.layers(setting, broker)
     if (first === undefined) return undefined
     if (setting === "log.retention.ms" && Number(first.value) < 0) return { ...first, value: "-1" }
@@ -173,7 +173,7 @@ export class Settings {
   }
 }
 
-const sizeOf = (resource: string, overrides: Overrides): number =>
+const sizeOf = (resource: string, overrides: SettingOverrides): number =>
   [...overrides].reduce((sum, [name, value]) => sum + 100 + resource.length + name.length + value.length, 0)
 
 export const isTrue = (text: string): boolean => text.trim().toLowerCase() === "true"

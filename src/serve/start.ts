@@ -1,31 +1,31 @@
 import { checkOptions } from "../support/validate.ts"
-import { controlsOf } from "./controls.ts"
+import { createControls } from "./controls.ts"
 import type { HttpApi } from "./http.ts"
 import type { ServedCluster } from "./library.ts"
-import { Listeners } from "./listeners.ts"
+import { ClusterListeners } from "./listeners.ts"
 import { clusterSchema } from "./options.ts"
-import { addFirstTopics, planOf } from "./plan.ts"
-import { Ports } from "./ports.ts"
-import { Server } from "./server.ts"
+import { addFirstTopics, createPlan } from "./plan.ts"
+import { BrokerPorts } from "./ports.ts"
+import { ClusterServer } from "./server.ts"
 import { startTimers } from "./timers.ts"
 import type { ClusterOptions, RecordOptions } from "./types.ts"
 import { refuse } from "./usage.ts"
 
 /** A cluster, with the parts that only its own tests use. */
-export interface Started {
+export interface StartedClusterServer {
   readonly cluster: ServedCluster
-  readonly server: Server
-  readonly ports: Ports
+  readonly server: ClusterServer
+  readonly ports: BrokerPorts
 }
 
 /** If it fails, no port stays open. */
-export async function startServer(options: ClusterOptions): Promise<Started> {
+export async function startServer(options: ClusterOptions): Promise<StartedClusterServer> {
   checkOptions(clusterSchema, options)
-  const { ignoredSettings, ...plan } = await planOf(options)
-  const server = new Server(plan)
+  const { ignoredSettings, ...plan } = await createPlan(options)
+  const server = new ClusterServer(plan)
   addFirstTopics(server, options)
-  const ports = new Ports(server)
-  const listeners = new Listeners(ports, server, options)
+  const ports = new BrokerPorts(server)
+  const listeners = new ClusterListeners(ports, server, options)
   const { stop, stopped } = server
   try {
     const { host, port, advertise, protocol, http } = options
@@ -33,7 +33,7 @@ export async function startServer(options: ClusterOptions): Promise<Started> {
     for (const [name, wanted] of Object.entries(options.listeners ?? {})) await listeners.open(name, wanted)
     const cluster: Omit<ServedCluster, "httpUrl"> = {
       ...main,
-      ...controlsOf(server, ports),
+      ...createControls(server, ports),
       listeners: listeners.byName,
       listen: (name, wanted) => listeners.open(name, wanted),
       ignoredSettings,

@@ -7,7 +7,7 @@ import { newBatch } from "../wire/kafka/records/batch.ts"
 import { placeBatch } from "../wire/kafka/records/produced.ts"
 import { writeBatches } from "../wire/kafka/records.ts"
 
-export interface StoredBatch {
+export interface BatchStoreEntry {
   readonly bytes: Buffer
   readonly count: number
   readonly maxTimestamp: number
@@ -19,9 +19,9 @@ export interface StoredBatch {
 const overhead = { batch: 600, record: 160 }
 
 /** The bytes of all record batches. The model's logs hold only the number of each batch. */
-export class Store {
+export class BatchStore {
   readonly limit: number
-  readonly #batches = new Map<number, StoredBatch>()
+  readonly #batches = new Map<number, BatchStoreEntry>()
   readonly #live: () => ReadonlySet<unknown>
   #number = 0
   #used = 0
@@ -65,7 +65,7 @@ export class Store {
   }
 
   /** The batch that holds an offset of a log. */
-  batchAt({ log }: Replica, offset: number): StoredBatch & Readonly<Record<"first" | "epoch" | "value", number>> {
+  batchAt({ log }: Replica, offset: number): BatchStoreEntry & Readonly<Record<"first" | "epoch" | "value", number>> {
     const entry = log[offset]
     const batch = entry && this.#batches.get(entry.value)
     invariant(entry && batch, "a log names a batch that is not stored")
@@ -76,7 +76,7 @@ export class Store {
   }
 
   /** The batches of a log between two offsets. */
-  *batchesOf(replica: Replica, end: number, start = 0): Iterable<ReturnType<Store["batchAt"]>> {
+  *batchesOf(replica: Replica, end: number, start = 0): Iterable<ReturnType<BatchStore["batchAt"]>> {
     for (let offset = skipGap(replica, Math.max(start, replica.logStart)); offset < end; ) {
       const batch = this.batchAt(replica, offset)
       offset = skipGap(replica, batch.first + batch.count)

@@ -3,10 +3,10 @@ import type { TransactionalId } from "../model/transactions/entries.ts"
 import { cached } from "../support/collections.ts"
 import { cleanupTimers } from "./cleanup/schedule.ts"
 import { groupTimers } from "./group-timers.ts"
-import type { Server } from "./server.ts"
+import type { ClusterServer } from "./server.ts"
 
 /** A running timeout. The model decides which timeouts run, and what happens when one fires. */
-export interface Timer {
+export interface ServerTimer {
   readonly kind: "broker" | "follower" | "election" | "transaction" | "cleanup" | GroupTimeout["timer"]
   readonly key: string
   readonly ms: number
@@ -22,7 +22,7 @@ const checkpointMs = 5000
 
 export const transactionTimer = (id: TransactionalId): string => `transaction ${id}`
 
-export function* runningTimers(server: Server): Iterable<Timer> {
+export function* runningTimers(server: ClusterServer): Iterable<ServerTimer> {
   const { driver } = server
   for (const broker of driver.brokers) {
     if (driver.canHappen("ExpireLostSession", { broker }))
@@ -62,7 +62,7 @@ export function* runningTimers(server: Server): Iterable<Timer> {
 }
 
 /** Fires the chosen timers, and returns their number. Each may end others of its group, so those are chosen again. */
-export function fireTimers(server: Server, isDue: (timer: Timer) => boolean): number {
+export function fireTimers(server: ClusterServer, isDue: (timer: ServerTimer) => boolean): number {
   const fired = new Set<string>()
   for (let before = -1; before < fired.size; ) {
     before = fired.size
@@ -82,12 +82,12 @@ export function fireTimers(server: Server, isDue: (timer: Timer) => boolean): nu
  * Keeps the time for all timeouts. It counts ticks, so a process that stands still, as in a debugger, does not expire the sessions of
  * its own clients.
  */
-export function startTimers(server: Server, now = 0): void {
+export function startTimers(server: ClusterServer, now = 0): void {
   const { clock, timerStarts, driver } = server
   clock.after(tickMs, () => {
     startTimers(server, now + tickMs)
     const running = new Set<string>()
-    const isDue = ({ key, ms }: Timer): boolean => {
+    const isDue = ({ key, ms }: ServerTimer): boolean => {
       running.add(key)
       return now - cached(timerStarts, key, () => now) >= ms
     }

@@ -4,9 +4,9 @@ import { metricName } from "../model/broker/topics-config.ts"
 import { diffMetadata, partitionsOf } from "../model/kraft/metadata-delta.ts"
 import type { MetadataImage } from "../model/kraft/state.ts"
 import { cached } from "../support/collections.ts"
-import type { Server } from "./server.ts"
+import type { ClusterServer } from "./server.ts"
 
-export interface Topic {
+export interface ServedTopic {
   readonly name: TopicName
   readonly id: number
   readonly uuid: string
@@ -15,10 +15,10 @@ export interface Topic {
 
 /** Finds topics without a scan. It follows the metadata of one process from version to version. */
 class TopicIndex {
-  readonly byName = new Map<TopicName, Topic>()
-  readonly byUuid = new Map<string, Topic>()
+  readonly byName = new Map<TopicName, ServedTopic>()
+  readonly byUuid = new Map<string, ServedTopic>()
   /** Two topics collide if their names differ only in dots and underscores. */
-  readonly byMetricName = new Map<string, Topic>()
+  readonly byMetricName = new Map<string, ServedTopic>()
   partitionCount = 0
   #metadata: MetadataImage = { brokers: {}, topics: {}, partitions: {} }
 
@@ -38,24 +38,24 @@ class TopicIndex {
     return this
   }
 
-  #add(topic: Topic): void {
+  #add(topic: ServedTopic): void {
     this.byName.set(topic.name, topic)
     this.byUuid.set(topic.uuid, topic)
     this.byMetricName.set(metricName(topic.name), topic)
     this.partitionCount += topic.partitions.length
   }
 
-  #remove(topic: Topic): void {
+  #remove(topic: ServedTopic): void {
     this.byName.delete(topic.name)
     this.byUuid.delete(topic.uuid)
     if (this.byMetricName.get(metricName(topic.name)) === topic) this.byMetricName.delete(metricName(topic.name))
   }
 }
 
-const indexes = new WeakMap<Server, TopicIndex[]>()
+const indexes = new WeakMap<ClusterServer, TopicIndex[]>()
 
 /** The topics that a broker knows, or without one, those that the controller knows. */
-export function topicsAt(server: Server, broker?: BrokerId): Readonly<Omit<TopicIndex, "follow">> {
+export function topicsAt(server: ClusterServer, broker?: BrokerId): Readonly<Omit<TopicIndex, "follow">> {
   const { driver, uuid } = server
   const all = cached(indexes, server, () => [])
   const at = broker ?? 0

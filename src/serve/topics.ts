@@ -9,9 +9,9 @@ import { withSettings } from "../model/kraft/controller/topic-settings.ts"
 import { withAssignedTopic } from "../model/kraft/controller/topics.ts"
 import { offsetsLog, transactionLog } from "../model/transactions/entries.ts"
 import type { ErrorName } from "../wire/kafka/errors.ts"
-import type { Server } from "./server.ts"
-import { mistakeInOverrides } from "./settings/checks.ts"
-import { isTrue, type Overrides } from "./settings.ts"
+import type { ClusterServer } from "./server.ts"
+import { validateOverrides } from "./settings/checks.ts"
+import { isTrue, type SettingOverrides } from "./settings.ts"
 import { topicsAt } from "./topic-index.ts"
 
 const partitionsMax = 2000
@@ -24,9 +24,9 @@ export const metadataTopic = "__cluster_metadata"
 export const isInternal = (topic: string): boolean => internalTopics.includes(topic)
 
 /** An error of Kafka, and its message. */
-export type Refused = readonly [error: ErrorName, message?: string]
+export type ApiError = readonly [error: ErrorName, message?: string]
 
-export interface WantedTopic {
+export interface TopicToCreate {
   readonly name: string
   readonly partitions?: number | undefined
   readonly replicationFactor?: number | undefined
@@ -36,25 +36,25 @@ export interface WantedTopic {
   readonly startIndex?: number
 }
 
-export const mistakeInName = (name: string): Refused | null =>
+export const validateTopicName = (name: string): ApiError | null =>
   topicName.test(name)
     ? null
     : ["INVALID_TOPIC_EXCEPTION", "a name has up to 249 letters, digits, dots, hyphens and underscores"]
 
-const internalCount = (server: Server): number =>
+const internalCount = (server: ClusterServer): number =>
   internalTopics.filter((name) => topicsAt(server).byName.has(name)).length
 
 /** The partitions of the two coordinators do not count. */
-export function overPartitionLimit(server: Server, added: number): Refused | null {
+export function checkPartitionLimit(server: ClusterServer, added: number): ApiError | null {
   if (topicsAt(server).partitionCount - internalCount(server) + added <= partitionsMax) return null
   return ["POLICY_VIOLATION", `a served cluster has at most ${partitionsMax} partitions`]
 }
 
-export const overSettingsLimit = ({ plan }: Server): Refused | null =>
+export const checkSettingsLimit = ({ plan }: ClusterServer): ApiError | null =>
   plan.settings.size > 32 * 2 ** 20 ? ["POLICY_VIOLATION", "a served cluster keeps at most 32 MiB of settings"] : null
 
 /** The settings that the model has. */
-function modelled({ plan }: Server, overrides: Overrides): AdminTopicSettings {
+function toModelSettings({ plan }: ClusterServer, overrides: SettingOverrides): AdminTopicSettings {
   const value = (name: string): string => overrides.get(name) ?? plan.settings.defaultOf("topic", name)
   return {
     minInsyncReplicas: Number(value("min.insync.replicas")),
@@ -63,17 +63,17 @@ function modelled({ plan }: Server, overrides: Overrides): AdminTopicSettings {
 }
 
 /** Checks the name and the settings of a new topic. Kafka does that before it looks at the partitions. */
-export function mistakeInTopic(server: Server, { name, settings = new Map() }: WantedTopic): Refused | null {
+export function validateTopic(server: ClusterServer, { name, settings = new Map() }: TopicToCreate): ApiError | null {
   if (name === metadataTopic) return ["INVALID_REQUEST", "the name is reserved for the metadata log"]
   const twin = topicsAt(server).byMetricName.get(metricName(name))?.name
   if (twin === name) return ["TOPIC_ALREADY_EXISTS", `Topic '${name}' already exists.`]
   if (twin !== undefined) return ["INVALID_TOPIC_EXCEPTION", `the name collides with ${twin}`]
-  const mistake = mistakeInOverrides(server.plan.settings, "topic", settings)
-  return mistakeInName(name) ?? (mistake === undefined ? overSettingsLimit(server) : ["INVALID_CONFIG", mistake])
+  const problem = validateOverrides(server.plan.settings, "topic", settings)
+  return validateTopicName(name) ?? (problem === undefined ? checkSettingsLimit(server) : ["INVALID_CONFIG", problem])
 }
 
 /** Checks the form of a request, and lets the controller decide. */
-export function addTopic(server: Server, wanted: WantedTopic, validateOnly = false): Refused | null {
+export function addTopic(server: ClusterServer, wanted: TopicToCreate, validateOnly = false): ApiError | null {
   const { driver, plan } = server
   const { kraft, metadata, nextTopicId: topicId } = driver
   const {
@@ -83,20 +83,20 @@ export function addTopic(server: Server, wanted: WantedTopic, validateOnly = fal
     // Topics begin at broker 1, 2, 3 and so on, whenever the internal ones appear.
     startIndex = topicId - 1 - internalCount(server),
   } = wanted
-  const wrongFactor: Refused = [
+  const wrongFactor: ApiError = [
     "INVALID_REPLICATION_FACTOR",
     `expected a replication factor from 1 to ${plan.brokers}, the number of brokers, found ${replicationFactor}`,
   ]
   const countedPartitions = isInternal(name) ? partitions - 1 : partitions
-  const refused = mistakeInTopic(server, wanted) ?? overPartitionLimit(server, countedPartitions)
+  const refused = validateTopic(server, wanted) ?? checkPartitionLimit(server, countedPartitions)
   if (refused !== null) return refused
   if (replicationFactor < 1 && !wanted.assignment) return wrongFactor
   if (partitions < 1) return ["INVALID_PARTITIONS", "a topic needs at least 1 partition"]
   const start = { startIndex, shift: 0, firstPartition: 0 }
   const assignment = wanted.assignment ?? placeReplicas(kraft.kafka, metadata, { partitions, replicationFactor }, start)
   if (assignment === undefined) return wrongFactor
-  const overrides = new Map(wanted.settings) as Overrides
-  const created = { topic: name, topicId, assignment, ...modelled(server, overrides) }
+  const overrides = new Map(wanted.settings) as SettingOverrides
+  const created = { topic: name, topicId, assignment, ...toModelSettings(server, overrides) }
   const decision = withAssignedTopic(kraft.rules, metadata, created)
   if (typeof decision === "string") return [decision]
   if (validateOnly) return null
@@ -106,7 +106,7 @@ export function addTopic(server: Server, wanted: WantedTopic, validateOnly = fal
 }
 
 /** Tells the controller the current settings of some topics. */
-export function applySettings(server: Server, topics: Iterable<TopicName>): Refused | null {
+export function applySettings(server: ClusterServer, topics: Iterable<TopicName>): ApiError | null {
   const { driver, plan } = server
   let decision: ControllerDecision = driver.metadata
   for (const topic of topics)
@@ -115,7 +115,7 @@ export function applySettings(server: Server, topics: Iterable<TopicName>): Refu
         driver.kraft.rules,
         decision,
         topic,
-        modelled(server, plan.settings.overrides("topic", topic)),
+        toModelSettings(server, plan.settings.overrides("topic", topic)),
       )
   const error = driver.administer(decision)
   return error && [error]

@@ -9,11 +9,11 @@ import type {
 import { transactionLog } from "../model/transactions/entries.ts"
 import type { CoordinatorRequest, TxnProduce } from "../model/transactions/requests.ts"
 import { firstProtocol } from "../wire/kafka/apis/transactions.ts"
-import type { AnyError, Arrived } from "./api.ts"
+import type { BrokerRequestContext, ServedErrorName } from "./api.ts"
 import { releaseOf } from "./releases.ts"
-import { modelId, type Server } from "./server.ts"
+import { type ClusterServer, modelId } from "./server.ts"
 
-interface OfProducer {
+interface ProducerFields {
   readonly transactionalId: string
   readonly producerId: bigint
   readonly producerEpoch: number
@@ -24,7 +24,7 @@ export const senderOf = ({
   transactionalId,
   producerId,
   producerEpoch,
-}: OfProducer): { producer: 0; id: TransactionalId; identity: ProducerIdAndEpoch } => ({
+}: ProducerFields): { producer: 0; id: TransactionalId; identity: ProducerIdAndEpoch } => ({
   producer: 0,
   id: modelId(transactionalId),
   identity: { producerId: Number(producerId), producerEpoch },
@@ -34,45 +34,53 @@ export const senderOf = ({
 export const identityFields = ({
   producerId,
   producerEpoch,
-}: ProducerIdAndEpoch): Omit<OfProducer, "transactionalId"> => ({
+}: ProducerIdAndEpoch): Omit<ProducerFields, "transactionalId"> => ({
   producerId: BigInt(producerId),
   producerEpoch,
 })
 
 /** The version of a request says which protocol its producer follows. */
-export const protocolAt = ({ version }: Arrived, api: "Produce" | "TxnOffsetCommit" | "EndTxn"): TxnProtocol =>
-  version > Number(firstProtocol[api]) ? "KIP-890" : "KIP-98"
+export const protocolAt = (
+  { version }: BrokerRequestContext,
+  api: "Produce" | "TxnOffsetCommit" | "EndTxn",
+): TxnProtocol => (version > Number(firstProtocol[api]) ? "KIP-890" : "KIP-98")
 
-export interface Result extends Omit<TransactionCallResult, "error"> {
-  readonly error: AnyError | null
+export interface ServedTransactionResult extends Omit<TransactionCallResult, "error"> {
+  readonly error: ServedErrorName | null
 }
 
 /** Hands a request to the transaction coordinator. Versions before KIP-588 know no PRODUCER_FENCED. */
-export async function askTransaction(at: Arrived, request: CoordinatorRequest): Promise<Result> {
+export async function callTransactionCoordinator(
+  context: BrokerRequestContext,
+  request: CoordinatorRequest,
+): Promise<ServedTransactionResult> {
   if (request.id === modelId("")) return { error: "INVALID_REQUEST" }
-  const result = await submit(at, request)
-  return result.error === "PRODUCER_FENCED" && at.version < (request.kind === "InitProducerId" ? 4 : 2)
+  const result = await submit(context, request)
+  return result.error === "PRODUCER_FENCED" && context.version < (request.kind === "InitProducerId" ? 4 : 2)
     ? { error: "INVALID_PRODUCER_EPOCH" }
     : result
 }
 
 /** Hands records or offsets to the leader of their partition. */
 export async function writeInTransaction(
-  at: Arrived,
+  context: BrokerRequestContext,
   api: "Produce" | "TxnOffsetCommit",
   write: Omit<TxnProduce, "kind" | "protocol">,
-): Promise<Result> {
-  const result = await submit(at, { kind: "Produce", protocol: protocolAt(at, api), ...write })
+): Promise<ServedTransactionResult> {
+  const result = await submit(context, { kind: "Produce", protocol: protocolAt(context, api), ...write })
   if (!result.isUnverified) return result
   if (result.error === "INVALID_PRODUCER_ID_MAPPING" && write.id === modelId(""))
     return { ...result, error: "INVALID_REQUEST" }
   // From the last version of KIP-98 on, a client knows that it can abort after a failed verification.
-  const canAbort = result.error === "INVALID_TXN_STATE" && at.version >= Number(firstProtocol[api])
+  const canAbort = result.error === "INVALID_TXN_STATE" && context.version >= Number(firstProtocol[api])
   return canAbort ? { ...result, error: "TRANSACTION_ABORTABLE" } : result
 }
 
 /** The model has no clock, so this notes when a request begins a transaction. */
-async function submit({ server, broker }: Arrived, request: CoordinatorRequest | TxnProduce): Promise<Result> {
+async function submit(
+  { server, broker }: BrokerRequestContext,
+  request: CoordinatorRequest | TxnProduce,
+): Promise<ServedTransactionResult> {
   const before = stateOf(server, request.id)
   const result = await server.driver.transactions.submit(broker, request)
   if (request.kind !== "InitProducerId" && before?.status !== "Ongoing" && stateOf(server, request.id) !== before)
@@ -80,16 +88,16 @@ async function submit({ server, broker }: Arrived, request: CoordinatorRequest |
   return result
 }
 
-function stateOf({ driver }: Server, id: TransactionalId): TransactionMetadata | undefined {
+function stateOf({ driver }: ClusterServer, id: TransactionalId): TransactionMetadata | undefined {
   return driver.transactionCoordinator(driver.metadata.partitions[transactionLog]?.leader ?? 0)?.ids[id]?.state
 }
 
 /** When the open or the last transaction of an id began. Kafka 4 forgets that at InitProducerId. */
-export const startTimeOf = (server: Server, id: TransactionalId, { status }: TransactionMetadata): number =>
+export const startTimeOf = (server: ClusterServer, id: TransactionalId, { status }: TransactionMetadata): number =>
   status === "Empty" && releaseOf(server.plan) >= 400 ? -1 : (server.transactionStarts.get(id) ?? -1)
 
 /** DeleteRecords can move the last stable offset into a batch. Kafka 4 then reports the start of that batch. */
-export function reportedEnd({ plan }: Server, { log }: Replica, offset: number): number {
+export function reportedEnd({ plan }: ClusterServer, { log }: Replica, offset: number): number {
   const delta = log[offset]?.offsetDelta
   return delta && releaseOf(plan) >= 400 ? offset - delta : offset
 }

@@ -1,14 +1,14 @@
-import type { Tls } from "./dial.ts"
+import type { TlsSettings } from "./dial.ts"
 
 /** A SASL mechanism with its user and password. Only the function knows these, so no output can show them. */
-export interface Sasl {
+export interface SaslClient {
   readonly mechanism: string
-  /** `exchange` sends a token, and returns that of the server. Throws `Trouble`. */
+  /** `exchange` sends a token, and returns that of the server. Throws `ConnectionError`. */
   readonly logIn: (exchange: (token: Buffer) => Promise<Buffer>) => Promise<void>
 }
 
 /** How a client gets into a server. With neither part, it is PLAINTEXT. */
-export interface Access {
-  readonly tls?: Tls | undefined
-  readonly sasl?: Sasl | undefined
+export interface ClientSecurity {
+  readonly tls?: TlsSettings | undefined
+  readonly sasl?: SaslClient | undefined
 }

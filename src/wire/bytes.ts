@@ -1,4 +1,4 @@
-import { Garbled } from "./garbled.ts"
+import { DecodeError } from "./garbled.ts"
 
 /** The numbers in Kafka's and ZooKeeper's messages. Those above 2^53 lose digits, and no offset or zxid is so large. */
 export type NumberType = "int8" | "int16" | "uint16" | "int32" | "uint32" | "int64" | "float64"
@@ -69,7 +69,7 @@ export class ByteWriter {
 /** 64 bits take ten bytes of seven. */
 const varintBytesMax = 10
 
-/** Throws `Garbled` in place of reading past the end. */
+/** Throws `DecodeError` in place of reading past the end. */
 export class ByteReader {
   readonly #bytes: Buffer
   position = 0
@@ -106,7 +106,7 @@ export class ByteReader {
       value += (byte & 127) * scale
       if (byte < 128) return value
     }
-    throw new Garbled(`a varint has more than ${varintBytesMax} bytes`)
+    throw new DecodeError(`a varint has more than ${varintBytesMax} bytes`)
   }
 
   zigzag(): number {
@@ -129,8 +129,8 @@ export class ByteReader {
 
   /** Returns the position before. */
   skip(count: number): number {
-    if (count < 0) throw new Garbled(`a length is ${count}`)
-    if (count > this.left) throw new Garbled(`expected ${bytesText(count)}, found ${this.left}`)
+    if (count < 0) throw new DecodeError(`a length is ${count}`)
+    if (count > this.left) throw new DecodeError(`expected ${bytesText(count)}, found ${this.left}`)
     this.position += count
     return this.position - count
   }
@@ -138,10 +138,10 @@ export class ByteReader {
 
 const bytesText = (count: number): string => (count === 1 ? "1 byte" : `${count} bytes`)
 
-/** Throws `Garbled` if `read` leaves bytes over. */
+/** Throws `DecodeError` if `read` leaves bytes over. */
 export function readAll<Value>(bytes: Buffer, read: (from: ByteReader) => Value): Value {
   const from = new ByteReader(bytes)
   const value = read(from)
-  if (from.left > 0) throw new Garbled(`found ${bytesText(from.left)} after the last field`)
+  if (from.left > 0) throw new DecodeError(`found ${bytesText(from.left)} after the last field`)
   return value
 }

@@ -1,5 +1,5 @@
 /** The timers of one cluster. None outlives it. */
-export class Clock {
+export class TimerClock {
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #onError: (error: unknown) => void
   /** Most work ends in the turn of the event loop that began it. So its timeout gets a timer only after that turn. */

@@ -1,13 +1,13 @@
 import { connect, isIP, type Socket } from "node:net"
 import { checkServerIdentity, connect as connectWithTls, type SecureContext } from "node:tls"
-import { inSeconds, Trouble } from "./trouble.ts"
+import { ConnectionError, formatAsSeconds } from "./trouble.ts"
 
 export interface Address {
   readonly host: string
   readonly port: number
 }
 
-export interface Tls {
+export interface TlsSettings {
   /** The certificates that we trust, and our own with its key. */
   readonly context: SecureContext
   readonly checksCertificate: boolean
@@ -17,24 +17,24 @@ export interface Tls {
 export interface DialOptions {
   /** In milliseconds. */
   readonly timeout: number
-  readonly tls?: Tls | undefined
+  readonly tls?: TlsSettings | undefined
 }
 
-/** Connects, with TLS if it is given. Throws `Trouble`. */
+/** Connects, with TLS if it is given. Throws `ConnectionError`. */
 export function dial(address: Address, { timeout, tls }: DialOptions): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = tls === undefined ? connect(address) : connectSecurely(address, tls)
     let isConnected = false
-    const giveUp = (trouble: Trouble): void => {
+    const giveUp = (failure: ConnectionError): void => {
       clearTimeout(timer)
       socket.destroy()
-      reject(trouble)
+      reject(failure)
     }
     const timer = setTimeout(() => {
       const missing = isConnected ? "no response to the TLS handshake" : "no connection"
-      giveUp(new Trouble("timedOut", `timed out: ${missing} within ${inSeconds(timeout)}`))
+      giveUp(new ConnectionError("timedOut", `timed out: ${missing} within ${formatAsSeconds(timeout)}`))
     }, timeout)
-    const onError = (error: Error): void => giveUp(isConnected ? tlsTrouble(error) : networkTrouble(error))
+    const onError = (error: Error): void => giveUp(isConnected ? toTlsError(error) : toNetworkError(error))
     socket.on("error", onError)
     socket.once("connect", () => {
       isConnected = true
@@ -46,7 +46,7 @@ export function dial(address: Address, { timeout, tls }: DialOptions): Promise<S
   })
 }
 
-function connectSecurely({ host, port }: Address, { context, checksCertificate, checksHost }: Tls): Socket {
+function connectSecurely({ host, port }: Address, { context, checksCertificate, checksHost }: TlsSettings): Socket {
   return connectWithTls({
     host,
     port,
@@ -65,18 +65,18 @@ const networkReasons: Readonly<Record<string, string>> = {
   ENETUNREACH: "there is no route to the host",
 }
 
-function networkTrouble({ code = "", message }: NodeJS.ErrnoException): Trouble {
-  return new Trouble(
+function toNetworkError({ code = "", message }: NodeJS.ErrnoException): ConnectionError {
+  return new ConnectionError(
     ["EPIPE", "ECONNRESET"].includes(code) ? "closedByServer" : "unreachable",
     networkReasons[code] ?? `the connection failed (${code || message})`,
   )
 }
 
 /** With TLS 1.3, a server rejects a client only after the handshake. So these errors can come later too. */
-export function tlsTrouble({ code = "", message }: NodeJS.ErrnoException): Trouble {
+export function toTlsError({ code = "", message }: NodeJS.ErrnoException): ConnectionError {
   if (["ECONNRESET", "EPIPE", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"].includes(code))
-    return new Trouble("closedByServer", "the server does not use TLS on this port. Check security.protocol")
-  return new Trouble("denied", tlsReason(code, message))
+    return new ConnectionError("closedByServer", "the server does not use TLS on this port. Check security.protocol")
+  return new ConnectionError("denied", tlsReason(code, message))
 }
 
 function tlsReason(code: string, message: string): string {

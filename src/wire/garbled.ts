@@ -1,18 +1,18 @@
 /** Bytes from the other side are not what the protocol allows. The message says where, and what is wrong. */
-export class Garbled extends Error {}
+export class DecodeError extends Error {}
 
-/** Reads a part of a message, and puts its name before the message of a `Garbled`. */
-export function within<Value>(part: string, read: () => Value): Value {
+/** Reads a part of a message, and puts its name before the message of a `DecodeError`. */
+export function decodePart<Value>(part: string, read: () => Value): Value {
   try {
     return read()
   } catch (error) {
-    throw inPart(part, error)
+    throw prefixError(part, error)
   }
 }
 
 /** The same for an error that was caught. */
-export function inPart(part: string, error: unknown): unknown {
-  if (error instanceof Garbled) error.message = `${part}: ${error.message}`
+export function prefixError(part: string, error: unknown): unknown {
+  if (error instanceof DecodeError) error.message = `${part}: ${error.message}`
   return error
 }
 
@@ -20,7 +20,7 @@ export function inPart(part: string, error: unknown): unknown {
 const bytesOfEntry = 128
 
 /** The memory that one message may take when it is read. A few bytes can announce, or unpack to, gigabytes. */
-export class Room {
+export class DecodeBudget {
   readonly #megabytes: number
   left: number
 
@@ -29,8 +29,8 @@ export class Room {
     this.left = megabytes * 2 ** 20
   }
 
-  overflow(): Garbled {
-    return new Garbled(`it needs more than ${this.#megabytes} MiB of memory`)
+  overflow(): DecodeError {
+    return new DecodeError(`it needs more than ${this.#megabytes} MiB of memory`)
   }
 
   take(bytes: number): void {
@@ -48,7 +48,7 @@ export class Room {
   }
 
   list<Entry>(count: number, read: () => Entry): Entry[] {
-    if (count < 0) throw new Garbled(`a count is ${count}`)
+    if (count < 0) throw new DecodeError(`a count is ${count}`)
     this.takeEntries(count)
     const entries: Entry[] = []
     while (entries.length < count) entries.push(read())

@@ -2,7 +2,7 @@ import { once } from "node:events"
 import { type AddressInfo, createServer, type Socket } from "node:net"
 import type { Address } from "./dial.ts"
 
-export interface Listener {
+export interface TcpListener {
   readonly address: Address
   /** Closes the port and all its connections. */
   close(): Promise<void>
@@ -12,7 +12,7 @@ export interface Listener {
 export async function listen(
   serve: (socket: Socket) => void,
   { host = "127.0.0.1", port = 0 }: Partial<Address> = {},
-): Promise<Listener> {
+): Promise<TcpListener> {
   const sockets = new Set<Socket>()
   const server = createServer({ noDelay: true }, (socket) => {
     sockets.add(socket)

@@ -1,23 +1,23 @@
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
-import { type Address, type DialOptions, dial, tlsTrouble } from "./dial.ts"
-import { Trouble } from "./trouble.ts"
+import { type Address, type DialOptions, dial, toTlsError } from "./dial.ts"
+import { ConnectionError } from "./trouble.ts"
 
 /** A longer message is refused when its length arrives. */
 const maxMessageBytes = 32 * 2 ** 20
 
 interface Listener {
-  /** If it throws, the connection closes: with that `Trouble`, or else as `garbled`. */
+  /** If it throws, the connection closes: with that `ConnectionError`, or else as `garbled`. */
   readonly onMessage: (message: Buffer) => void
   /** Called once. No message follows it. */
-  readonly onClose: (trouble: Trouble) => void
+  readonly onClose: (failure: ConnectionError) => void
 }
 
 /** A connection to a server whose messages begin with their length: Kafka's and ZooKeeper's do. It trusts no byte. */
 export class MessageSocket {
   readonly #socket: Socket
   readonly #listener: Listener
-  #trouble: Trouble | undefined
+  #failure: ConnectionError | undefined
 
   private constructor(socket: Socket, listener: Listener) {
     this.#socket = socket
@@ -25,42 +25,42 @@ export class MessageSocket {
     void this.#read()
   }
 
-  /** Throws `Trouble`. */
+  /** Throws `ConnectionError`. */
   static async open(address: Address, listener: Listener, options: DialOptions): Promise<MessageSocket> {
     return new MessageSocket(await dial(address, options), listener)
   }
 
   get isOpen(): boolean {
-    return this.#trouble === undefined
+    return this.#failure === undefined
   }
 
   /** Why the connection has ended. */
-  get trouble(): Trouble | undefined {
-    return this.#trouble
+  get failure(): ConnectionError | undefined {
+    return this.#failure
   }
 
   send(message: Buffer): void {
-    if (this.#socket.writable) this.#socket.write(framed(message))
+    if (this.#socket.writable) this.#socket.write(frameMessage(message))
   }
 
-  close(trouble = new Trouble("closedByUs", "the client closed the connection")): void {
+  close(failure = new ConnectionError("closedByUs", "the client closed the connection")): void {
     if (!this.isOpen) return
-    this.#trouble = trouble
+    this.#failure = failure
     this.#socket.destroy()
-    queueMicrotask(() => this.#listener.onClose(trouble))
+    queueMicrotask(() => this.#listener.onClose(failure))
   }
 
   async #read(): Promise<void> {
     try {
-      for await (const message of messagesOf(this.#socket)) {
+      for await (const message of readMessages(this.#socket)) {
         if (!this.isOpen) return
         this.#deliver(message)
         // The client that waits for this message goes on before it gets the next one.
         await nextTurn()
       }
-      this.close(new Trouble("closedByServer", "the server closed the connection"))
+      this.close(new ConnectionError("closedByServer", "the server closed the connection"))
     } catch (error) {
-      this.close(error instanceof Trouble ? error : brokenBy(error as NodeJS.ErrnoException))
+      this.close(error instanceof ConnectionError ? error : toConnectionError(error as NodeJS.ErrnoException))
     }
   }
 
@@ -69,25 +69,25 @@ export class MessageSocket {
       this.#listener.onMessage(message)
     } catch (error) {
       const reason = `the server sent a message that cannot be read: ${(error as Error).message}`
-      this.close(error instanceof Trouble ? error : new Trouble("garbled", reason))
+      this.close(error instanceof ConnectionError ? error : new ConnectionError("garbled", reason))
     }
   }
 }
 
-function brokenBy(error: NodeJS.ErrnoException): Trouble {
-  if (error.code?.startsWith("ERR_SSL")) return tlsTrouble(error)
-  return new Trouble("closedByServer", "the server closed the connection")
+function toConnectionError(error: NodeJS.ErrnoException): ConnectionError {
+  if (error.code?.startsWith("ERR_SSL")) return toTlsError(error)
+  return new ConnectionError("closedByServer", "the server closed the connection")
 }
 
 /** A message with its length before it. */
-export function framed(message: Buffer): Buffer {
+export function frameMessage(message: Buffer): Buffer {
   const length = Buffer.alloc(4)
   length.writeInt32BE(message.length)
   return Buffer.concat([length, message])
 }
 
 /** Cuts a stream into messages. It joins chunks only when a length or a message is complete, so the time is linear. */
-export class Frames {
+export class FrameDecoder {
   #chunks: Buffer[] = []
   #needed = 4
   /** The bytes that no message has taken yet. */
@@ -103,7 +103,7 @@ export class Frames {
     this.size += chunk.length
   }
 
-  /** The next message, if it is complete. Throws `Trouble`. */
+  /** The next message, if it is complete. Throws `ConnectionError`. */
   next(): Buffer | undefined {
     if (this.size < this.#needed) return undefined
     const bytes = (this.#chunks.length === 1 && this.#chunks[0]) || Buffer.concat(this.#chunks)
@@ -116,14 +116,14 @@ export class Frames {
   }
 }
 
-export async function* messagesOf(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  const frames = new Frames()
+export async function* readMessages(socket: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const frames = new FrameDecoder()
   for await (const chunk of socket) {
     frames.add(chunk)
     for (let message = frames.next(); message !== undefined; message = frames.next()) yield message
   }
   if (frames.size > 0)
-    throw new Trouble("closedByServer", "the server closed the connection in the middle of a message")
+    throw new ConnectionError("closedByServer", "the server closed the connection in the middle of a message")
 }
 
 /** How many bytes the first message needs, as far as it is known yet. */
@@ -133,8 +133,8 @@ function endOfMessage(bytes: Buffer, most: number): number {
   if (length >= 0 && length <= most) return 4 + length
   const start = bytes.toString("latin1", 0, 4)
   const isTlsAlert = bytes.readUInt16BE() === 0x1503
-  if (isTlsAlert) throw new Trouble("denied", "the server speaks TLS. Set security.protocol to SSL or SASL_SSL")
+  if (isTlsAlert) throw new ConnectionError("denied", "the server speaks TLS. Set security.protocol to SSL or SASL_SSL")
   const text = /^[ -~]{4}$/.test(start) ? ` (as text: ${JSON.stringify(start)})` : ""
   const limit = length < 0 ? "" : `, above the limit of ${most / 2 ** 20} MiB`
-  throw new Trouble("badLength", `the server announced a message of ${length} bytes${text}${limit}`)
+  throw new ConnectionError("badLength", `the server announced a message of ${length} bytes${text}${limit}`)
 }

@@ -1,7 +1,7 @@
 import { connect, type Socket } from "node:net"
 import { Transform } from "node:stream"
 import type { Address } from "./dial.ts"
-import { type Listener, listen } from "./listen.ts"
+import { listen, type TcpListener } from "./listen.ts"
 
 export type RelaySide = "client" | "server"
 
@@ -26,7 +26,7 @@ export interface RelayOptions {
   onError?(error: Error): void
 }
 
-export interface TcpRelay extends Listener {
+export interface TcpRelay extends TcpListener {
   /** Like a network partition: nothing passes until `resume`, not even the end of a connection. New connections are accepted. */
   pause(): void
   resume(): void

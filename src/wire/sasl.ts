@@ -1,7 +1,7 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from "node:crypto"
 import { cached } from "../support/collections.ts"
-import type { Sasl } from "./access.ts"
-import { Trouble } from "./trouble.ts"
+import type { SaslClient } from "./access.ts"
+import { ConnectionError } from "./trouble.ts"
 
 export interface Credentials {
   readonly username: string
@@ -9,14 +9,14 @@ export interface Credentials {
 }
 
 /** The mechanisms that we have, by their names. */
-export const mechanisms = new Map<string, (credentials: Credentials) => Sasl["logIn"]>([
+export const mechanisms = new Map<string, (credentials: Credentials) => SaslClient["logIn"]>([
   ["PLAIN", plain],
   ["SCRAM-SHA-256", (credentials) => scram("sha256", credentials)],
   ["SCRAM-SHA-512", (credentials) => scram("sha512", credentials)],
 ])
 
 /** RFC 4616. */
-function plain({ username, password }: Credentials): Sasl["logIn"] {
+function plain({ username, password }: Credentials): SaslClient["logIn"] {
   return async (exchange) => {
     await exchange(Buffer.from(`\0${username}\0${password}`))
   }
@@ -46,7 +46,7 @@ export function scramProofs(hash: ScramHash, salted: Buffer, dialogue: string): 
 }
 
 /** RFC 5802. */
-function scram(hash: ScramHash, { username, password }: Credentials): Sasl["logIn"] {
+function scram(hash: ScramHash, { username, password }: Credentials): SaslClient["logIn"] {
   // A test opens thousands of connections, and the salt stays the same.
   const keys = new Map<string, Buffer>()
   return async (exchange) => {
@@ -54,7 +54,7 @@ function scram(hash: ScramHash, { username, password }: Credentials): Sasl["logI
     const ownNonce = randomBytes(18).toString("hex")
     const first = `n=${username.replaceAll("=", "=3D").replaceAll(",", "=2C")},r=${ownNonce}`
     const reply = await say(`n,,${first}`)
-    const challenge = challengeIn(reply, ownNonce)
+    const challenge = parseChallenge(reply, ownNonce)
     const key = cached(keys, `${challenge.iterations} ${challenge.salt}`, () =>
       saltedPassword(hash, password, challenge),
     )
@@ -63,12 +63,13 @@ function scram(hash: ScramHash, { username, password }: Credentials): Sasl["logI
     const [verdict = ""] = (await say(`${last},p=${proofs.client}`)).split(",")
     if (verdict.startsWith("e=")) throw wrongPassword()
     if (verdict !== `v=${proofs.server}`)
-      throw new Trouble("denied", "the server's SCRAM signature is wrong, so it does not know the password")
+      throw new ConnectionError("denied", "the server's SCRAM signature is wrong, so it does not know the password")
   }
 }
 
 /** It never quotes the server, whose text may repeat what it received. */
-export const wrongPassword = (): Trouble => new Trouble("denied", "the server rejected the user name or the password")
+export const wrongPassword = (): ConnectionError =>
+  new ConnectionError("denied", "the server rejected the user name or the password")
 
 interface Challenge {
   readonly nonce: string
@@ -76,14 +77,17 @@ interface Challenge {
   readonly iterations: number
 }
 
-function challengeIn(reply: string, ownNonce: string): Challenge {
+function parseChallenge(reply: string, ownNonce: string): Challenge {
   if (reply.startsWith("e=")) throw wrongPassword()
   const [, nonce = "", salt = "", digits] = /^r=([^,]+),s=([^,]{1,2000}),i=(\d{1,10})(?:,|$)/.exec(reply) ?? []
   if (!nonce.startsWith(ownNonce))
-    throw new Trouble("denied", "the server's SCRAM challenge does not match our request")
+    throw new ConnectionError("denied", "the server's SCRAM challenge does not match our request")
   const iterations = Number(digits)
   const { least, most } = iterationsAllowed
   if (iterations < least || iterations > most)
-    throw new Trouble("denied", `expected ${least} to ${most} SCRAM iterations, the server asks for ${iterations}`)
+    throw new ConnectionError(
+      "denied",
+      `expected ${least} to ${most} SCRAM iterations, the server asks for ${iterations}`,
+    )
   return { nonce, salt, iterations }
 }

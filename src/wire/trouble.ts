@@ -1,5 +1,5 @@
 /** Why a connection could not be made, or has ended. */
-export type TroubleKind =
+export type ConnectionErrorKind =
   /** Refused, an unknown host, no route. */
   | "unreachable"
   /** TLS or SASL has failed. Another try does not help. */
@@ -18,19 +18,19 @@ export type TroubleKind =
   | "outOfOrder"
 
 /** Its message is for users. It begins in lower case, follows the address of the server, and holds no secret. */
-export class Trouble extends Error {
-  readonly kind: TroubleKind
+export class ConnectionError extends Error {
+  readonly kind: ConnectionErrorKind
 
-  constructor(kind: TroubleKind, message: string) {
+  constructor(kind: ConnectionErrorKind, message: string) {
     super(message)
     this.kind = kind
   }
 }
 
-/** For `catch`: returns a `Trouble`, and throws any other error again. */
-export function asTrouble(error: unknown): Trouble {
-  if (error instanceof Trouble) return error
+/** For `catch`: returns a `ConnectionError`, and throws any other error again. */
+export function asConnectionError(error: unknown): ConnectionError {
+  if (error instanceof ConnectionError) return error
   throw error
 }
 
-export const inSeconds = (milliseconds: number): string => `${Number((milliseconds / 1000).toFixed(1))} s`
+export const formatAsSeconds = (milliseconds: number): string => `${Number((milliseconds / 1000).toFixed(1))} s`

@@ -1,16 +1,16 @@
 import { QuorateError } from "../support/errors.ts"
 import type { Address } from "./dial.ts"
 
-const usualPorts = { kafka: 9092, zookeeper: 2181 } as const
+const defaultPorts = { kafka: 9092, zookeeper: 2181 } as const
 
 export interface ServerUrl {
-  readonly system: keyof typeof usualPorts
+  readonly system: keyof typeof defaultPorts
   readonly addresses: readonly Address[]
   /** The node of ZooKeeper below which a test works, such as /test. */
   readonly chroot?: string
 }
 
-export const addressText = ({ host, port }: Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`
+export const formatAddress = ({ host, port }: Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`
 
 /** Reads `HOST` or `HOST:PORT`, with an IPv6 address in brackets. */
 export function splitAddress(text: string): { readonly host: string; readonly port?: number } | undefined {
@@ -30,7 +30,7 @@ export function parseUrl(url: string): ServerUrl {
     throw new QuorateError("USAGE", `expected kafka://HOST:PORT or zookeeper://HOST:PORT, found ${url}`)
   const pathAt = system === "zookeeper" ? rest.indexOf("/") : -1
   const addresses = (pathAt < 0 ? rest : rest.slice(0, pathAt)).split(",").map((text): Address => {
-    const { host, port = usualPorts[system] } = splitAddress(text) ?? {}
+    const { host, port = defaultPorts[system] } = splitAddress(text) ?? {}
     if (host === undefined || port < 1)
       throw new QuorateError(
         "USAGE",
@@ -38,10 +38,10 @@ export function parseUrl(url: string): ServerUrl {
       )
     return { host, port }
   })
-  return { system, addresses, ...(pathAt >= 0 && { chroot: checkedPath(url, rest.slice(pathAt)) }) }
+  return { system, addresses, ...(pathAt >= 0 && { chroot: checkPath(url, rest.slice(pathAt)) }) }
 }
 
-function checkedPath(url: string, path: string): string {
+function checkPath(url: string, path: string): string {
   const isBad = (name: string): boolean => ["", ".", ".."].includes(name) || /\p{Cc}/u.test(name)
   if (path.split("/").slice(1).some(isBad))
     throw new QuorateError("USAGE", `${url}: expected the path of a node, such as /test, found ${path}`)
@@ -49,4 +49,4 @@ function checkedPath(url: string, path: string): string {
 }
 
 /** Seconds that a command waits for a response, unless `--timeout` is given. */
-export const usualTimeout = 10
+export const defaultTimeoutSeconds = 10

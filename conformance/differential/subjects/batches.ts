@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
 import { recordCount } from "../../../src/oracle/strict/kafka/logs/arguments.ts"
-import { type Batch, compressions, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { compressions, newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { batchLayout } from "../../../src/wire/kafka/records/produced.ts"
 import { writeBatches } from "../../../src/wire/kafka/records.ts"
 import { mostly } from "../subject.ts"
@@ -20,11 +20,11 @@ const times = {
   future: origin + 9 * hour,
 }
 
-const write = (batch: Batch, changes: Partial<Batch> = {}): Buffer => writeBatches([{ ...batch, ...changes }])
+const write = (batch: WireBatch, changes: Partial<WireBatch> = {}): Buffer => writeBatches([{ ...batch, ...changes }])
 
 const flipped = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes.readUInt8(at) ^ 1, at, at + 1)
 
-const shifted = ({ records }: Batch, by: number): Batch["records"] =>
+const shifted = ({ records }: WireBatch, by: number): WireBatch["records"] =>
   records.map((one) => ({ ...one, offset: one.offset + by }))
 
 /** The ways to write a batch wrongly. Null is not among them, because Kafka then never responds. */
@@ -47,11 +47,11 @@ const flaws = {
   appendTime: (batch) => write(batch, { timestampType: "append" }),
   leaderEpoch: (batch) => write(batch, { leaderEpoch: 7 }),
   control: (batch) => write(batch, { kind: "control" }),
-} satisfies Record<string, (batch: Batch) => Buffer>
+} satisfies Record<string, (batch: WireBatch) => Buffer>
 
 export interface BatchPlan {
   readonly count: number
-  readonly compression: Batch["compression"]
+  readonly compression: WireBatch["compression"]
   readonly flaw: keyof typeof flaws
   /** Of the last record. */
   readonly time: keyof typeof times
@@ -71,7 +71,10 @@ export const batchPlan: fc.Arbitrary<BatchPlan> = fc.record(
   { noNullPrototype: true },
 )
 
-export function bytesOf({ count, compression, flaw, time, key, size }: BatchPlan, fields: Partial<Batch> = {}): Buffer {
+export function bytesOf(
+  { count, compression, flaw, time, key, size }: BatchPlan,
+  fields: Partial<WireBatch> = {},
+): Buffer {
   const others = Array(count - 1).fill({ timestamp: times.middle, key: "k", value: "v", headers: [["h", null]] })
   const last = { timestamp: times[time], key, value: size === null ? null : "v".repeat(size) }
   return flaws[flaw](newBatch([...others, last], { compression, ...fields }))

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { oneOf } from "../../../src/oracle/strict/core/feature.ts"
-import { type Batch, type NewRecord, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { type NewWireRecord, newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
 import { cleanOnce } from "../kafka.ts"
 import type { Pair } from "../pair.ts"
@@ -58,8 +58,8 @@ async function begin(pair: Pair): Promise<Compacted> {
 async function append(
   run: Compacted,
   by: ProducerName,
-  records: readonly NewRecord[],
-  fields?: Partial<Batch>,
+  records: readonly NewWireRecord[],
+  fields?: Partial<WireBatch>,
 ): Promise<void> {
   const sender = run.producers[by]
   const { transactionalId, identity, sequence } = sender

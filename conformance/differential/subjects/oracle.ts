@@ -4,9 +4,9 @@ import { createClient } from "../../../src/commands/test/kafka/cluster.ts"
 import { CaseRunner } from "../../../src/commands/test/run/play.ts"
 import { collectCommands } from "../../../src/oracle/strict/core/feature.ts"
 import { kafkaModel } from "../../../src/oracle/strict/kafka/index.ts"
-import { readRequest, writeAnswer } from "../../../src/wire/kafka/server-side.ts"
+import { readRequest, writeResponse } from "../../../src/wire/kafka/server-side.ts"
 import { listen } from "../../../src/wire/listen.ts"
-import { messagesOf } from "../../../src/wire/message-socket.ts"
+import { readMessages } from "../../../src/wire/message-socket.ts"
 import type { Pair } from "../pair.ts"
 import type { Subject } from "../subject.ts"
 
@@ -52,7 +52,7 @@ export const oracle: Subject = {
 }
 
 async function forward(pair: Pair, socket: Socket): Promise<void> {
-  for await (const message of messagesOf(socket)) {
+  for await (const message of readMessages(socket)) {
     const received = readRequest(message)
     const { api, version, request } = received
     // The default assignor follows the order of hash tables. This one sorts by member id, which the client chooses from version 1 on.
@@ -60,7 +60,7 @@ async function forward(pair: Pair, socket: Socket): Promise<void> {
       Object.assign(request, { serverAssignor: "range" })
     const response =
       api === "ApiVersions" ? pair.aside.served.offered : await pair.call(api, request, { min: version, max: version })
-    if (response !== undefined) socket.write(writeAnswer(received, response))
+    if (response !== undefined) socket.write(writeResponse(received, response))
     else if (request.acks !== 0) socket.destroy()
   }
 }

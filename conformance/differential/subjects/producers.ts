@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import type { Batch } from "../../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import type { Versions } from "../pair.ts"
 import { mostly } from "../subject.ts"
 import { type BatchPlan, batchPlan, bytesOf } from "./batches.ts"
@@ -59,7 +59,7 @@ export const numberedChoices = {
 export async function produceNumbered(
   run: Producers,
   write: NumberedWrite,
-  kind: Batch["kind"],
+  kind: WireBatch["kind"],
   versions?: Versions,
 ): Promise<number[]> {
   const { producerId: id, producerEpoch: epoch } = identityOf(run, write)

@@ -1,5 +1,5 @@
 import fc from "fast-check"
-import { type Kind, type Setting, tableOf } from "../../../src/serve/settings/catalogue.ts"
+import { loadTable, type SettingDefinition, type SettingScope } from "../../../src/serve/settings/catalogue.ts"
 import { resourceTypes } from "../../../src/serve/settings/resources.ts"
 import { ask, awaitMetadata } from "../kafka.ts"
 import type { Pair } from "../pair.ts"
@@ -40,12 +40,12 @@ const harmless =
 
 /** A setting of any release, with its default, a value at or beyond the end of its range, or an odd text. */
 export function settingOf(
-  kind: Kind,
+  kind: SettingScope,
   choice: { row: number; value: number; isOdd: boolean },
 ): { name: string; value: string | null } {
-  const rows = tableOf(kind).filter(({ name }) => (kind === "broker" ? harmless.test(name) : name !== "preallocate"))
+  const rows = loadTable(kind).filter(({ name }) => (kind === "broker" ? harmless.test(name) : name !== "preallocate"))
   const lists = rows.filter(({ type }) => type === "list")
-  const unknown: Pick<Setting, "name" | "fallback" | "valid"> = { name: "no.such", fallback: "1", valid: "" }
+  const unknown: Pick<SettingDefinition, "name" | "fallback" | "valid"> = { name: "no.such", fallback: "1", valid: "" }
   const { name, fallback, valid } = pick([...rows, ...lists, unknown], choice.row)
   const ends = valid.split(/\||\.\./).filter(Boolean)
   const near = ends.flatMap((end) => (/^-?\d+$/.test(end) ? [-1, 0, 1].map((by) => `${Number(end) + by}`) : end))

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Batch } from "../../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import type { Attempt, Outcome } from "../finding.ts"
 import { type KafkaFixture, withFixture } from "../fixture.ts"
 import type { KeyedTopic } from "./keyed-topic.ts"
@@ -17,7 +17,7 @@ const settings = {
 /** The settings of a topic that is cleaned within a second. */
 export const eagerCompaction = { "cleanup.policy": "compact", "segment.ms": 500, "min.cleanable.dirty.ratio": 0 }
 
-export const hasOffset = (log: readonly Batch[], offset: number): boolean =>
+export const hasOffset = (log: readonly WireBatch[], offset: number): boolean =>
   log.some(({ records }) => records.some((record) => record.offset === offset))
 
 /** It waits, because a fetch that is still held by the leader would replicate the next record. */

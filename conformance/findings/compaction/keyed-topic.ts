@@ -1,14 +1,20 @@
 import { waitFor } from "../../../src/real-servers/waiting.ts"
-import { type Answers, only } from "../../../src/wire/kafka/messages.ts"
-import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { type KafkaResponses, only } from "../../../src/wire/kafka/messages.ts"
+import { newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted, writeBatches } from "../../../src/wire/kafka/records.ts"
-import { type Acks, fetchFrom, type Isolation, offsets, produce } from "../../../src/wire/recorder/kafka/calls/logs.ts"
+import {
+  type FetchIsolation,
+  fetchFrom,
+  listOffsets,
+  type ProduceAcks,
+  produce,
+} from "../../../src/wire/recorder/kafka/calls/logs.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { PartitionView } from "../partition-view.ts"
 import { ScriptedProducer, succeeds } from "../scripted-producer.ts"
 
 type Produce = ReturnType<typeof produce>
-type Fetched = Answers["Fetch"]["responses"][number]["partitions"][number]
+type Fetched = KafkaResponses["Fetch"]["responses"][number]["partitions"][number]
 
 /** The key of the records that keep the cleaner busy. Readers do not show it. */
 const filler = "filler"
@@ -27,7 +33,7 @@ export class KeyedTopic {
     this.#view = new PartitionView(fixture.cluster, name, [])
   }
 
-  write(leader: number, record: string, acks: Acks = "all"): Promise<void> {
+  write(leader: number, record: string, acks: ProduceAcks = "all"): Promise<void> {
     return this.#send(leader, produce(this.#view.partition, [record], { acks, wait: 60_000 }), record)
   }
 
@@ -36,7 +42,7 @@ export class KeyedTopic {
   }
 
   /** Keeps writing, because only a write rolls a segment, and only a rolled segment starts the cleaner. */
-  async fillUntil(leader: number, isClean: (log: readonly Batch[]) => boolean): Promise<void> {
+  async fillUntil(leader: number, isClean: (log: readonly WireBatch[]) => boolean): Promise<void> {
     const fill = async (): Promise<boolean> => {
       await this.write(leader, `${filler}=0`)
       return isClean((await this.#fetchAll(leader, "read_uncommitted")).flatMap(({ records }) => readBatches(records)))
@@ -60,7 +66,7 @@ export class KeyedTopic {
 
   /** What a `read_committed` consumer ends up with, if it starts at the beginning. */
   async read(leader: number): Promise<string> {
-    const start = await this.producer.ask(leader, offsets(this.#view.partition, "earliest"), "send")
+    const start = await this.producer.ask(leader, listOffsets(this.#view.partition, "earliest"), "send")
     if (start.type !== "ok") throw new Error(`Kafka did not list the offsets of ${this.name}: ${start.error}`)
     const responses = await this.#fetchAll(leader, "read_committed", start.offset)
     const { lastStableOffset, highWatermark } = responses.at(-1) as Fetched
@@ -78,7 +84,7 @@ export class KeyedTopic {
     return `  ${this.name}: epoch 0 ends at offset ${response?.topics[0]?.partitions[0]?.endOffset}, according to broker ${leader}`
   }
 
-  async #fetchAll(leader: number, isolation: Isolation, offset = 0): Promise<readonly Fetched[]> {
+  async #fetchAll(leader: number, isolation: FetchIsolation, offset = 0): Promise<readonly Fetched[]> {
     const { request } = fetchFrom(this.#view.partition, offset, { isolation })
     const fetched = await waitFor(`broker ${leader} to serve ${this.name}`, async () => {
       const response = await this.#fixture.cluster.ask(leader, "Fetch", request)

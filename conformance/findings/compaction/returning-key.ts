@@ -1,4 +1,4 @@
-import { type Batch, isData } from "../../../src/wire/kafka/records/batch.ts"
+import { isData, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import type { Attempt, Finding, Outcome } from "../finding.ts"
 import type { KafkaFixture } from "../fixture.ts"
 import { succeeds } from "../scripted-producer.ts"
@@ -42,9 +42,9 @@ export const returningKey: Finding<Outcome> = {
   reproduce: (attempt) => compareReplicas(attempt, (fixture) => play(fixture, attempt)),
 }
 
-const isCompacted = (log: readonly Batch[]): boolean => !hasOffset(log, 0)
+const isCompacted = (log: readonly WireBatch[]): boolean => !hasOffset(log, 0)
 
-const hasOnlyValues = (log: readonly Batch[]): boolean =>
+const hasOnlyValues = (log: readonly WireBatch[]): boolean =>
   isCompacted(log) && log.every((batch) => batch.records.every(({ value }) => isData(batch) && value !== null))
 
 const control = { suffix: "-control", retention: 86_400_000, isClean: isCompacted }

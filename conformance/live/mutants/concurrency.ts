@@ -1,5 +1,5 @@
 import { errorCode } from "../../../src/wire/kafka/errors.ts"
-import { type Batch, newBatch } from "../../../src/wire/kafka/records/batch.ts"
+import { newBatch, type WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../../src/wire/kafka/records.ts"
 import {
   acknowledged,
@@ -21,13 +21,13 @@ export interface ConcurrentWrongServer extends Pick<WrongServer, "rule" | "wrong
   hooks(machine: { readonly hasRestarted: boolean }): Hooks
 }
 
-const batchesIn = (request: Request<"Produce">): readonly Batch[] =>
+const batchesIn = (request: Request<"Produce">): readonly WireBatch[] =>
   written(request).flatMap(({ records }) => readBatches(records))
 const valuesIn = (request: Request<"Produce">): readonly string[] =>
   batchesIn(request).flatMap(({ records }) => records.map(({ value }) => `${value}`))
 const isPlain = (request: Request<"Produce">): boolean => batchesIn(request).every(({ producer }) => producer.id < 0n)
 
-const backwards = (batch: Batch): Batch => ({
+const backwards = (batch: WireBatch): WireBatch => ({
   ...batch,
   records: batch.records.map((record, index) => ({ ...record, value: batch.records.at(-1 - index)?.value ?? null })),
 })

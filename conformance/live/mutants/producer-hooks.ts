@@ -1,12 +1,12 @@
 import { type ErrorName, errorCode } from "../../../src/wire/kafka/errors.ts"
-import type { Batch } from "../../../src/wire/kafka/records/batch.ts"
+import type { WireBatch } from "../../../src/wire/kafka/records/batch.ts"
 import { readBatches } from "../../../src/wire/kafka/records.ts"
 import { acknowledged, editAnswer, editBatches, type Hook, type Hooks, type Passing, written } from "../wrong-server.ts"
 
 /** A write of an idempotent or a transactional producer, and the broker's response to it. */
 export interface NumberedWrite {
   readonly passing: Passing<"Produce">
-  readonly batch: Batch
+  readonly batch: WireBatch
   readonly topic: string
   /** The topic, the partition and the producer id. */
   readonly key: string

@@ -4,10 +4,10 @@ import { untilStarted, waitFor } from "../../../src/real-servers/waiting.ts"
 import { ZooKeeperEnsemble } from "../../../src/real-servers/zookeeper-ensemble.ts"
 import { addressOf, modeOf, type ZooKeeperServer, zookeeperName } from "../../../src/real-servers/zookeeper-server.ts"
 import { invariant } from "../../../src/support/errors.ts"
-import { asTrouble, Trouble } from "../../../src/wire/trouble.ts"
-import { Connection, newTicket } from "../../../src/wire/zookeeper/connection.ts"
-import type { Operation } from "../../../src/wire/zookeeper/operations.ts"
-import { type Reply, requests } from "../../../src/wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../src/wire/trouble.ts"
+import { newSessionCredentials, ZooKeeperConnection } from "../../../src/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply } from "../../../src/wire/zookeeper/requests.ts"
 import { type EnsembleMove, type EnsembleRound, type EnsembleTape, recordsAmong, type Served } from "./tape.ts"
 
 type Serving = EnsembleRound["serving"]
@@ -18,7 +18,7 @@ const rest = { pause: 250, readings: 120 }
 /** Plays moves on real ZooKeeper servers. One session moves between them, so reading adds no transaction. */
 export class RealEnsemble {
   readonly #ensemble: ZooKeeperEnsemble
-  #ticket = newTicket(60_000)
+  #ticket = newSessionCredentials(60_000)
 
   private constructor(ensemble: ZooKeeperEnsemble) {
     this.#ensemble = ensemble
@@ -92,7 +92,7 @@ export class RealEnsemble {
   }
 
   /** Undefined if the server does not serve. The client claims to have seen no zxid, so no server rejects it for that. */
-  async #call(server: ZooKeeperServer, operation: Operation): Promise<Reply | undefined> {
+  async #call(server: ZooKeeperServer, operation: ZooKeeperWireOperation): Promise<ZooKeeperWireReply | undefined> {
     const connection = await open(server)
     if (connection === undefined) return undefined
     try {
@@ -101,7 +101,7 @@ export class RealEnsemble {
       this.#ticket = granted
       return await connection.send(requests.operation(operation))
     } catch (error) {
-      if (error instanceof Trouble) return undefined
+      if (error instanceof ConnectionError) return undefined
       throw error
     } finally {
       connection.close()
@@ -109,7 +109,7 @@ export class RealEnsemble {
   }
 }
 
-async function open(server: ZooKeeperServer): Promise<Connection | undefined> {
-  const connection = await Connection.open(addressOf(server), { timeout: 10_000 }).catch(asTrouble)
-  return connection instanceof Trouble ? undefined : connection
+async function open(server: ZooKeeperServer): Promise<ZooKeeperConnection | undefined> {
+  const connection = await ZooKeeperConnection.open(addressOf(server), { timeout: 10_000 }).catch(asConnectionError)
+  return connection instanceof ConnectionError ? undefined : connection
 }

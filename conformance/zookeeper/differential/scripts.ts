@@ -1,5 +1,5 @@
 import { waitFor } from "../../../src/real-servers/waiting.ts"
-import { newTicket } from "../../../src/wire/zookeeper/connection.ts"
+import { newSessionCredentials } from "../../../src/wire/zookeeper/connection.ts"
 import { requests } from "../../../src/wire/zookeeper/requests.ts"
 import { acl, children, create, exists, get, multi, raw, remove, set } from "./steps.ts"
 import type { Client, Transcript } from "./transcript.ts"
@@ -106,7 +106,7 @@ export const scripts: Readonly<Record<string, Script>> = {
     await server.open(ticket)
   },
   async "session timeouts"(client, { root, a }, server) {
-    for (const timeout of [-1, 0, 1, 5001, 10 ** 9]) await server.open(newTicket(timeout))
+    for (const timeout of [-1, 0, 1, 5001, 10 ** 9]) await server.open(newSessionCredentials(timeout))
     const owner = await server.open()
     await owner.send(create(a, { ephemeral }))
     await client.send(get(a, true), children(root, true))

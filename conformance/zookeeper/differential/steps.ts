@@ -1,6 +1,6 @@
 import { readStatus } from "../../../src/wire/zookeeper/answers.ts"
 import { type JuteReader, JuteWriter } from "../../../src/wire/zookeeper/jute.ts"
-import type { MultiOperation, Operation, WriteOperation } from "../../../src/wire/zookeeper/operations.ts"
+import type { MultiOperation, WriteOperation, ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
 import type { RawRequest } from "./transcript.ts"
 
 export const create = (path: string, mode: { ephemeral?: true; sequential?: true } = {}): WriteOperation => ({
@@ -11,10 +11,13 @@ export const create = (path: string, mode: { ephemeral?: true; sequential?: true
 })
 export const set = (path: string, version = -1): WriteOperation => ({ f: "set", path, value: "new", version })
 export const remove = (path: string, version = -1): WriteOperation => ({ f: "delete", path, version })
-export const get = (path: string, watch = false): Operation => ({ f: "get", path, watch })
-export const exists = (path: string, watch = false): Operation => ({ f: "exists", path, watch })
-export const children = (path: string, watch = false): Operation => ({ f: "children", path, watch })
-export const multi = (...operations: MultiOperation["operations"]): Operation => ({ f: "multi", operations })
+export const get = (path: string, watch = false): ZooKeeperWireOperation => ({ f: "get", path, watch })
+export const exists = (path: string, watch = false): ZooKeeperWireOperation => ({ f: "exists", path, watch })
+export const children = (path: string, watch = false): ZooKeeperWireOperation => ({ f: "children", path, watch })
+export const multi = (...operations: MultiOperation["operations"]): ZooKeeperWireOperation => ({
+  f: "multi",
+  operations,
+})
 
 const statBytes = 68
 

@@ -1,19 +1,23 @@
 import { connect } from "node:net"
 import { text } from "node:stream/consumers"
 import type { Address } from "../../../src/wire/dial.ts"
-import { asTrouble, Trouble } from "../../../src/wire/trouble.ts"
-import { Connection, newTicket, type Ticket } from "../../../src/wire/zookeeper/connection.ts"
-import type { Operation } from "../../../src/wire/zookeeper/operations.ts"
-import { type Reply, type Request, requests } from "../../../src/wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../src/wire/trouble.ts"
+import {
+  newSessionCredentials,
+  type SessionCredentials,
+  ZooKeeperConnection,
+} from "../../../src/wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../src/wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "../../../src/wire/zookeeper/requests.ts"
 
 /** A request that our client has no operation for. */
-export type RawRequest = Request & { readonly label: string }
+export type RawRequest = ZooKeeperWireRequest & { readonly label: string }
 
 export interface Client {
-  readonly ticket: Ticket
-  readonly connection: Connection
+  readonly ticket: SessionCredentials
+  readonly connection: ZooKeeperConnection
   /** Sends one request after the other, and returns the last response. */
-  send(...steps: readonly (Operation | RawRequest)[]): Promise<Reply | undefined>
+  send(...steps: readonly (ZooKeeperWireOperation | RawRequest)[]): Promise<ZooKeeperWireReply | undefined>
 }
 
 /** Longer than any script runs. */
@@ -23,7 +27,7 @@ const recentMs = 600_000
 export class Transcript {
   readonly lines: string[] = []
   readonly #address: Address
-  readonly #connections: Connection[] = []
+  readonly #connections: ZooKeeperConnection[] = []
   /** Zxids and session ids, in the order of their first appearance. */
   readonly #ids = new Set(["0x0"])
 
@@ -31,25 +35,25 @@ export class Transcript {
     this.#address = address
   }
 
-  async open(ticket = newTicket(30_000), lastZxid = 0): Promise<Client> {
+  async open(ticket = newSessionCredentials(30_000), lastZxid = 0): Promise<Client> {
     const events: string[] = []
-    const connection = await Connection.open(
+    const connection = await ZooKeeperConnection.open(
       this.#address,
       { timeout: 20_000 },
       { onWatch: ({ event, path }) => events.push(`${event} ${path}`) },
     )
     this.#connections.push(connection)
-    const outcome = await connection.handshake(ticket, lastZxid).catch((error) => asTrouble(error).message)
+    const outcome = await connection.handshake(ticket, lastZxid).catch((error) => asConnectionError(error).message)
     const isRefused = typeof outcome === "string"
     this.note(`connect for ${ticket.timeout} ms`, isRefused ? outcome : outcome.timeout)
     const send: Client["send"] = async (...steps) => {
-      let last: Reply | undefined
+      let last: ZooKeeperWireReply | undefined
       for (const step of steps) {
         const request = "f" in step ? requests.operation(step, { create2: true, getChildren2: true }) : step
-        const reply = await connection.send(request).catch(asTrouble)
-        last = reply instanceof Trouble ? undefined : reply
+        const reply = await connection.send(request).catch(asConnectionError)
+        last = reply instanceof ConnectionError ? undefined : reply
         const label = "f" in step ? JSON.stringify(step).slice(0, 200) : step.label
-        this.note(label, [...events.splice(0), reply instanceof Trouble ? reply.message : reply])
+        this.note(label, [...events.splice(0), reply instanceof ConnectionError ? reply.message : reply])
       }
       return last
     }

@@ -1,19 +1,25 @@
 // Prints pairs of a late and an early figure of one cluster: `node --expose-gc --import tsx wear.ts LIBRARY COMMITS`.
 import { connect } from "node:net"
 import type { ServedCluster } from "../../../src/serve/index.ts"
-import { type Answers, type Api, type Requests, readAnswer, writeRequest } from "../../../src/wire/kafka/messages.ts"
-import { framed, messagesOf } from "../../../src/wire/message-socket.ts"
+import {
+  type Api,
+  type KafkaRequests,
+  type KafkaResponses,
+  readResponse,
+  writeRequest,
+} from "../../../src/wire/kafka/messages.ts"
+import { frameMessage, readMessages } from "../../../src/wire/message-socket.ts"
 
 const { startCluster }: typeof import("../../../src/serve/index.ts") = await import(`${process.argv[2]}`)
 
 /** Returns a function that sends a request some times at once, and gives the last response. */
 function clientOf({ brokers }: ServedCluster, broker: number) {
   const socket = connect({ port: Number(brokers[broker - 1]?.split(":")[1]), host: "127.0.0.1", noDelay: true })
-  const responses = messagesOf(socket)
-  return async <A extends Api>(api: A, request: Requests[A], times = 1): Promise<Answers[A]> => {
-    socket.write(Buffer.concat(Array(times).fill(framed(writeRequest(api, 4, 1, request)))))
+  const responses = readMessages(socket)
+  return async <A extends Api>(api: A, request: KafkaRequests[A], times = 1): Promise<KafkaResponses[A]> => {
+    socket.write(Buffer.concat(Array(times).fill(frameMessage(writeRequest(api, 4, 1, request)))))
     for (let skipped = 1; skipped < times; skipped += 1) await responses.next()
-    return readAnswer(api, 4, (await responses.next()).value.subarray(4))
+    return readResponse(api, 4, (await responses.next()).value.subarray(4))
   }
 }
 

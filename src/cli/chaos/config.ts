@@ -1,5 +1,10 @@
 import { dirname, isAbsolute, join } from "node:path"
-import { type Entry, fileBytesMax, type Note, recordsIn } from "../../commands/chaos/options/records/file.ts"
+import {
+  fileBytesMax,
+  type NoteCallback,
+  parseRecords,
+  type RecordFileEntry,
+} from "../../commands/chaos/options/records/file.ts"
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { readText } from "../../support/file.ts"
@@ -9,8 +14,8 @@ import { describeFound } from "../../support/shape.ts"
 import { isMap } from "../../support/text.ts"
 import { partAt } from "../../support/validate.ts"
 import { parseText, type SpecDocument } from "../../support/yaml/document.ts"
-import { type ChaosValues, chaosFlags, flagOf } from "./flags.ts"
-import { recordSetIn } from "./options.ts"
+import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
+import { readRecordSet } from "./options.ts"
 
 const keys = ["command", ...Object.keys(chaosFlags)]
 const fileFlags = ["set-file", "replay", "save", "logs", "html", "junit"]
@@ -20,18 +25,18 @@ const shellSyntax = /["'`$|&;<>*~\n]|^\w+=/
 const jsonNumber = /^-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?$/i
 
 /** The YAML file of `--config`. Its values become the text of flags, so that both are checked by the same code. */
-export class Config {
+export class ChaosConfigFile {
   readonly values: ChaosValues
   readonly #document: SpecDocument
 
   constructor(file: string) {
-    this.#document = documentIn(file)
+    this.#document = readDocument(file)
     const { data } = this.#document
     if (!isMap(data)) throw this.#unexpected([], "options such as input: orders")
     if (this.has("format")) throw this.errorAt([], "expected options, found a saved failure. Pass it with --replay")
     const unknown = Object.keys(data).find((key) => !keys.includes(key))
     if (unknown !== undefined)
-      throw this.errorAt([unknown], `expected a known option${formatSuggestion(flagOf(unknown), keys)}`)
+      throw this.errorAt([unknown], `expected a known option${formatSuggestion(toFlagName(unknown), keys)}`)
     const flags = Object.entries(chaosFlags).filter(([flag]) => flag !== "records" && this.has(flag))
     this.values = Object.fromEntries(flags.map(([flag, kind]) => [flag, this.#flag(flag, kind)]))
   }
@@ -57,7 +62,7 @@ export class Config {
   }
 
   /** Takes files, a list of records, or a map from topics to either. */
-  records(note: Note, path: DataPath = ["records"]): readonly RecordSet[] {
+  records(note: NoteCallback, path: DataPath = ["records"]): readonly RecordSet[] {
     const given = this.#at(path)
     const items = this.#items(path)
     const { file, place } = this.#document
@@ -68,9 +73,11 @@ export class Config {
         this.records(note, [...path, topic]).map((set) => ({ ...set, topic })),
       )
     if (items.length > 0 && !items.some((item) => isMap(this.#at(item))))
-      return items.map((item) => recordSetIn(this.#text(item), note, (name) => this.#beside(name)))
-    const entries = items.map((item): Entry => ({ kind: "item", text: this.#json(item), line: place(item).line }))
-    return [{ file, records: recordsIn(entries, file, note) }]
+      return items.map((item) => readRecordSet(this.#text(item), note, (name) => this.#beside(name)))
+    const entries = items.map(
+      (item): RecordFileEntry => ({ kind: "item", text: this.#json(item), line: place(item).line }),
+    )
+    return [{ file, records: parseRecords(entries, file, note) }]
   }
 
   #flag(flag: string, kind: { readonly type: string; readonly multiple?: boolean }): unknown {
@@ -128,7 +135,7 @@ export class Config {
   }
 }
 
-function documentIn(file: string): SpecDocument {
+function readDocument(file: string): SpecDocument {
   const text = readText(file, fileBytesMax)
   try {
     return parseText(text, file)

@@ -51,12 +51,12 @@ export const chaosFlags = {
   patience: text,
 }
 
-export const chaosArguments = (args: readonly string[]) => parse("chaos", args, { ...chaosFlags, config: texts })
+export const parseChaosArguments = (args: readonly string[]) => parse("chaos", args, { ...chaosFlags, config: texts })
 
-export type ChaosValues = ReturnType<typeof chaosArguments>["values"]
+export type ChaosValues = ReturnType<typeof parseChaosArguments>["values"]
 
 /** The flag for an option of the library, without its hyphens. */
-export const flagOf = (option: string): string =>
+export const toFlagName = (option: string): string =>
   option
     .replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
     .replace(/(fault|topic|input|output)s$/, "$1")

@@ -1,8 +1,8 @@
 import { applicationProperties, faultKinds, faultLabel } from "../../commands/chaos/catalogue.ts"
 import { lockFaults, lockProperties } from "../../commands/chaos/locks/catalogue.ts"
 
-const rows = (entries: readonly (readonly [string, { readonly says: string }])[]): string =>
-  entries.map(([name, { says }]) => `  ${name.padEnd(24)}  ${says}`).join("\n")
+const rows = (entries: readonly (readonly [string, { readonly description: string }])[]): string =>
+  entries.map(([name, { description }]) => `  ${name.padEnd(24)}  ${description}`).join("\n")
 
 const properties = Object.entries(applicationProperties)
 const faults = Object.entries(faultKinds).map(([kind, about]) => [faultLabel(kind), about] as const)

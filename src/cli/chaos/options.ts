@@ -1,25 +1,25 @@
 import { existsSync } from "node:fs"
 import { faultLabel, faultNames, propertyNames } from "../../commands/chaos/catalogue.ts"
 import { lockFaultNames } from "../../commands/chaos/locks/catalogue.ts"
-import { type Note, readRecords } from "../../commands/chaos/options/records/file.ts"
+import { type NoteCallback, readRecords } from "../../commands/chaos/options/records/file.ts"
 import type { RecordSet } from "../../commands/chaos/options/records/topics.ts"
-import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
+import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { expectations, restartPolicies } from "../../commands/chaos/options/schema.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { duration, namesIn, oneOf, seedNumber, wholeNumber } from "../input/arguments.ts"
-import { clusterOptionsIn } from "../serve/options.ts"
+import { parseClusterOptions } from "../serve/options.ts"
 import type { ChaosValues } from "./flags.ts"
 
 /** The library's options for the flags that are set, except for the records. */
-export function optionsIn(values: ChaosValues, isForLocks = false): GivenOptions {
-  const { topics, set, ...cluster } = clusterOptionsIn(values)
+export function parseOptions(values: ChaosValues, isForLocks = false): UncheckedChaosOptions {
+  const { topics, set, ...cluster } = parseClusterOptions(values)
   const among = <Name extends string>(
     flag: "property" | "promise" | "fault" | "skip-fault",
     valid: readonly Name[],
   ): readonly Name[] => (namesIn(values[flag]) ?? []).flatMap((name) => oneOf(flag, faultLabel(name), valid) ?? [])
   const faults = isForLocks ? lockFaultNames : faultNames.map(faultLabel)
   const olderTimeout = duration("patience", values.patience)
-  const options: GivenOptions = {
+  const options: UncheckedChaosOptions = {
     ...cluster,
     topics: values.topic && topics,
     set: (values.set ?? values["set-file"]) && set,
@@ -29,7 +29,7 @@ export function optionsIn(values: ChaosValues, isForLocks = false): GivenOptions
     load: values.load,
     results: values.results,
     processed: values.processed,
-    env: values.env && Object.fromEntries(values.env.map(variableIn)),
+    env: values.env && Object.fromEntries(values.env.map(parseVariable)),
     beforeRun: values["before-run"],
     proxy: namesIn(values.proxy),
     servicePort: wholeNumber("service-port", values["service-port"], 1, 65_535),
@@ -63,17 +63,17 @@ export function optionsIn(values: ChaosValues, isForLocks = false): GivenOptions
 }
 
 /** So that spreading the options overrides only those that are set. */
-export const withoutUnset = (options: GivenOptions): GivenOptions =>
+export const withoutUnset = (options: UncheckedChaosOptions): UncheckedChaosOptions =>
   Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined))
 
-function variableIn(text: string): readonly [name: string, value: string] {
+function parseVariable(text: string): readonly [name: string, value: string] {
   const [, name, value = ""] = /^([^\s=]+)=(.*)$/s.exec(text) ?? []
   if (name) return [name, value]
   throw new QuorateError("USAGE", `--env: expected NAME=VALUE, such as BROKERS={brokers}, found ${text}`)
 }
 
 /** Reads `FILE` or `TOPIC=FILE`. A file's own name may have an equals sign too. */
-export function recordSetIn(given: string, note: Note, pathOf = (file: string): string => file): RecordSet {
+export function readRecordSet(given: string, note: NoteCallback, pathOf = (file: string): string => file): RecordSet {
   const match = existsSync(pathOf(given)) ? null : /^([\w.-]+)=(.+)$/.exec(given)
   const [, topic, file = given] = match ?? []
   return { topic, file: pathOf(file), records: readRecords(pathOf(file), note) }

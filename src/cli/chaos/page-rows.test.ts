@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { RunTimeline, RunTimelineEntry } from "../../commands/chaos/types.ts"
-import { drawnTimeline } from "./page-rows.ts"
+import { layOutTimeline } from "./page-rows.ts"
 
 const lanes = ["instance 1"]
 const entry = (kind: RunTimelineEntry["kind"], at: number, says: string, until?: number) => ({
@@ -11,7 +11,7 @@ const entry = (kind: RunTimelineEntry["kind"], at: number, says: string, until?:
   lanes,
 })
 const rowsOf = (entries: RunTimeline["entries"], log: RunTimeline["log"] = []) =>
-  drawnTimeline({ seconds: 60, lanes, entries, log }, "lost").rows
+  layOutTimeline({ seconds: 60, lanes, entries, log }, "lost").rows
 
 test("events are in order, and a long wait takes one row", () => {
   const rows = rowsOf([entry("record", 0.002, "commit"), entry("record", 0.001, "fetch")])

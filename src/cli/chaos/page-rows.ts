@@ -12,8 +12,8 @@ const longWait = 2
 const lineMax = 1000
 
 /** Lays out a run as rows. `violation` is the sentence of its failure. */
-export function drawnTimeline(timeline: RunTimeline, violation?: string): DrawnTimeline {
-  const events = withWaits(folded(eventsOf(timeline, violation)))
+export function layOutTimeline(timeline: RunTimeline, violation?: string): DrawnTimeline {
+  const events = insertWaits(foldRepeatedErrors(collectEvents(timeline, violation)))
   const bars = barsByRow(events)
   const logs = groupBy(timeline.log, (line) => events.findLast(({ kind, at }) => kind !== "wait" && at <= line.at))
   const rows = events.map((event, index) => ({
@@ -29,7 +29,7 @@ export function drawnTimeline(timeline: RunTimeline, violation?: string): DrawnT
 }
 
 /** The entries in order, with the start and the end of the run, and the end of each long fault. */
-function eventsOf({ entries, seconds }: RunTimeline, violation: string | undefined): readonly Event[] {
+function collectEvents({ entries, seconds }: RunTimeline, violation: string | undefined): readonly Event[] {
   const events = entries.map((entry): Event => (entry.says === violation ? { ...entry, kind: "violation" } : entry))
   const recoveries = entries.flatMap(({ kind, at, until = at, says }): Event[] =>
     kind === "fault" && until - at >= longWait && until < seconds
@@ -48,7 +48,7 @@ function eventsOf({ entries, seconds }: RunTimeline, violation: string | undefin
 }
 
 /** Retries repeat the same errors. Each gets one row, until an event of another kind comes between. */
-function folded(events: readonly Event[]): readonly Event[] {
+function foldRepeatedErrors(events: readonly Event[]): readonly Event[] {
   let stretch = 0
   const groups = groupBy(events, ({ kind, says }) => {
     if (kind === "error") return `${stretch} ${says}`
@@ -62,7 +62,7 @@ function folded(events: readonly Event[]): readonly Event[] {
   }))
 }
 
-function withWaits(events: readonly Event[]): readonly Event[] {
+function insertWaits(events: readonly Event[]): readonly Event[] {
   return events.flatMap((event, index): Event[] => {
     const wait = event.at - (events[index - 1] ?? event).at
     if (wait < longWait) return [event]

@@ -1,17 +1,17 @@
 import { descriptionOf, faultLabel } from "../../commands/chaos/catalogue.ts"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
 import type { RunEvidence } from "../../commands/chaos/types.ts"
-import { chaosWords, effortOf } from "../../commands/chaos/words.ts"
+import { describeChaosReport, describeEffort } from "../../commands/chaos/words.ts"
 import type { ChaosPage, ShownRun, Tally } from "../../page/chaos/data.ts"
 import { groupBy } from "../../support/collections.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { formatCount, formatNumber } from "../../support/text.ts"
-import { drawnTimeline } from "./page-rows.ts"
+import { layOutTimeline } from "./page-rows.ts"
 
 /** The page of a report. `replayCommands` has one command for each failure, in the report's order. */
-export function chaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
+export function buildChaosPage(report: ReportOf, source: string, replayCommands: readonly string[]): ChaosPage {
   const { failure, otherFailures = [], doubts, notes = [] } = report
-  const { verdict, says } = chaosWords(report)
+  const { verdict, says } = describeChaosReport(report)
   const failures = failure ? [failure, ...otherFailures] : []
   return {
     kind: "chaos",
@@ -20,19 +20,21 @@ export function chaosPage(report: ReportOf, source: string, replayCommands: read
     isBroken: report.verdict === "violated",
     says: escapeControlCharacters(says),
     notes: [
-      ...doubts.filter((doubt) => doubt !== says).map((doubt) => `Also: ${doubt}`),
+      ...doubts.filter((reason) => reason !== says).map((reason) => `Also: ${reason}`),
       ...notes.map((note) => `Note: ${note}`),
-      effortOf(report),
+      describeEffort(report),
     ].map(escapeControlCharacters),
     source,
-    runs: failure ? failures.map((one, index) => failedRun(one, replayCommands[index])) : undecidedRuns(report),
+    runs: failure
+      ? failures.map((one, index) => describeFailedRun(one, replayCommands[index]))
+      : describeUndecidedRuns(report),
     tallies: [propertyTally(report, failures), outputTally(report), faultTally(report)].filter(
       ({ rows }) => rows.length > 0,
     ),
   }
 }
 
-function failedRun(failure: FailureOf, replayCommand: string | undefined): ShownRun {
+function describeFailedRun(failure: FailureOf, replayCommand: string | undefined): ShownRun {
   const { promise: property, says, story, cure, plan, shrunkFrom, repeats, reruns, timeline } = failure
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   const shrunk = shrunkFrom > plan.length ? `, shrunk from ${shrunkFrom}` : ""
@@ -45,13 +47,13 @@ function failedRun(failure: FailureOf, replayCommand: string | undefined): Shown
       { name: "Run again", says: replayCommand, isCode: true },
       ...logFacts(failure),
     ],
-    timeline: timeline && drawnTimeline(timeline, says),
+    timeline: timeline && layOutTimeline(timeline, says),
   }
 }
 
-function undecidedRuns(report: ReportOf): readonly ShownRun[] {
+function describeUndecidedRuns(report: ReportOf): readonly ShownRun[] {
   const facts = logFacts(report)
-  const timeline = report.timeline && drawnTimeline(report.timeline)
+  const timeline = report.timeline && layOutTimeline(report.timeline)
   return timeline || facts.some(({ says }) => says) ? [{ title: "The undecided run", story: [], facts, timeline }] : []
 }
 

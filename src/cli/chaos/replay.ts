@@ -1,25 +1,26 @@
-import type { Note } from "../../commands/chaos/options/records/file.ts"
-import { type GivenOptions, readSaved, unsavedOptions } from "../../commands/chaos/options/saved.ts"
+import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
+import { readSaved, type UncheckedChaosOptions, unsavedOptions } from "../../commands/chaos/options/saved.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { formatList } from "../../support/text.ts"
-import { type ChaosValues, flagOf } from "./flags.ts"
+import { type ChaosValues, toFlagName } from "./flags.ts"
 import { withoutUnset } from "./options.ts"
 
 const faultFlags = ["fault", "skip-fault", "keep-going"] as const
 const searchFlags = [...faultFlags, "runs", "budget", "seed", "save"]
-const unsavedFlags = ["config", "port", "parallel", ...unsavedOptions.map(flagOf)]
+const unsavedFlags = ["config", "port", "parallel", ...unsavedOptions.map(toFlagName)]
 const reportFlags = ["save", "html", "junit", "json"]
 /** A replay cannot work without these. The others have substitutes, such as an exported variable. */
 const essentialFlags = ["load", "results", "proxy"]
 
-const only = (values: ChaosValues, isKept: (flag: string) => boolean): ChaosValues =>
+const filterFlags = (values: ChaosValues, isKept: (flag: string) => boolean): ChaosValues =>
   Object.fromEntries(Object.entries(values).filter(([flag]) => isKept(flag)))
 
 /** Lets one config file serve both the search and the replay of what it finds. */
-export const withoutSearch = (values: ChaosValues): ChaosValues => only(values, (flag) => !searchFlags.includes(flag))
+export const withoutSearch = (values: ChaosValues): ChaosValues =>
+  filterFlags(values, (flag) => !searchFlags.includes(flag))
 
 /** The options in the file of `--replay`, if there is one. Names those that the failure needed and `values` lacks. */
-export function savedOptions(values: ChaosValues, note: Note): GivenOptions {
+export function readSavedOptions(values: ChaosValues, note: NoteCallback): UncheckedChaosOptions {
   if (values.replay === undefined) return {}
   const useless = faultFlags.find((flag) => values[flag])
   if (useless)
@@ -30,10 +31,10 @@ export function savedOptions(values: ChaosValues, note: Note): GivenOptions {
   const { needs = [], ...options } = readSaved(values.replay)
   if (values.zookeeper && !options.zookeeper)
     throw new QuorateError("USAGE", `--zookeeper: ${values.replay} is a failure on Kafka. Leave this option out`)
-  const missing = needs.map(flagOf).filter((flag) => !(flag in values))
-  const says = `${values.replay} was found with ${formatList(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
-  if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", says)
-  if (missing.length > 0) note(says)
+  const missing = needs.map(toFlagName).filter((flag) => !(flag in values))
+  const message = `${values.replay} was found with ${formatList(missing.map((flag) => `--${flag}`))}, which a saved failure does not hold. Pass the same options or --config again`
+  if (missing.some((flag) => essentialFlags.includes(flag))) throw new QuorateError("USAGE", message)
+  if (missing.length > 0) note(message)
   return withoutUnset(options)
 }
 
@@ -44,8 +45,8 @@ export function replayArguments(
   saved: string | undefined,
 ): readonly string[] {
   const values = saved
-    ? { replay: saved, ...only(flags, (flag) => unsavedFlags.includes(flag)) }
-    : only(flags, (flag) => !reportFlags.includes(flag))
+    ? { replay: saved, ...filterFlags(flags, (flag) => unsavedFlags.includes(flag)) }
+    : filterFlags(flags, (flag) => !reportFlags.includes(flag))
   const options = Object.entries(values).flatMap(([flag, given]) =>
     [given].flat().flatMap((value) => {
       if (typeof value !== "string") return `--${flag}`

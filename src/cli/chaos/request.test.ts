@@ -2,21 +2,21 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { temporaryFile } from "../../../test/temporary-file.ts"
-import { savedText } from "../../commands/chaos/options/saved.ts"
-import { chaosLines } from "../../commands/chaos/words.ts"
-import { chaosArguments, chaosFlags } from "./flags.ts"
+import { serializeFailure } from "../../commands/chaos/options/saved.ts"
+import { formatChaosReport } from "../../commands/chaos/words.ts"
+import { chaosFlags, parseChaosArguments } from "./flags.ts"
 import { chaosHelp } from "./help.ts"
-import { optionsIn } from "./options.ts"
-import { requestOf } from "./request.ts"
+import { parseOptions } from "./options.ts"
+import { parseChaosRequest } from "./request.ts"
 
-const optionsOf = (...flags: string[]) => optionsIn(chaosArguments(flags).values)
+const optionsOf = (...flags: string[]) => parseOptions(parseChaosArguments(flags).values)
 const config = (text: string) => temporaryFile("chaos.yaml", text)
 const plan = [{ kind: "lose-answer", at: "Produce", count: 1 }] as const
 
 function request(...args: string[]) {
   const notes: string[] = []
-  const { positionals, values } = chaosArguments(args)
-  return { ...requestOf(positionals, values, (says) => notes.push(says)), notes }
+  const { positionals, values } = parseChaosArguments(args)
+  return { ...parseChaosRequest(positionals, values, (says) => notes.push(says)), notes }
 }
 
 test.each([
@@ -37,7 +37,7 @@ test.each(["--property", "--promise", "--timeout", "--patience"])("an error name
 
 test("help and text reports show faults by their labels", () => {
   const fired = { "lose-answer": 2, "delay-answer": 0 }
-  const lines = chaosLines({
+  const lines = formatChaosReport({
     verdict: "passed",
     doubts: [],
     checks: {},
@@ -125,7 +125,7 @@ test.each([
 })
 
 test("a saved failure keeps the keys of its format, and flags override them on replay", () => {
-  const text = savedText(optionsOf("--input=a", "--property=order", "--timeout=5s", "--port=9092", "--seed=3"), {
+  const text = serializeFailure(optionsOf("--input=a", "--property=order", "--timeout=5s", "--port=9092", "--seed=3"), {
     plan,
     story: ["a"],
   })
@@ -157,7 +157,7 @@ runs: 99
 proxy: localhost:5432
 records: [{key: null, valueBase64: AMgB, headersBase64: {h: /w==}}]`)
   const found = request("--config", file, "--results=-secret", "--env=A=secret", "--id-field=column 2")
-  const text = savedText(found.options, { plan, story: ["localhost:5432 is down"] })
+  const text = serializeFailure(found.options, { plan, story: ["localhost:5432 is down"] })
   expect(text).not.toMatch(/secret|5432/)
   const saved = temporaryFile("saved.json", text)
   const again = request(...found.argumentsToReplay(saved).slice(1))
@@ -182,7 +182,7 @@ test("a failure on ZooKeeper is replayed with the options of its config file", (
     config("zookeeper: 5\nleading: job\ntimeout: 9s\nfault: silence\ncommand: app"),
   )
   const failure = { plan: [{ kind: "lose-response", at: { api: "create", from: 2, count: 1 } }], story: [] }
-  const saved = temporaryFile("found.json", savedText(options, failure))
+  const saved = temporaryFile("found.json", serializeFailure(options, failure))
   expect(request("--replay", saved, "--", "app").options).toEqual({
     zookeeper: 5,
     leading: "job",

@@ -1,41 +1,41 @@
-import type { Note } from "../../commands/chaos/options/records/file.ts"
-import { inputsOf } from "../../commands/chaos/options/records/topics.ts"
-import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
+import type { NoteCallback } from "../../commands/chaos/options/records/file.ts"
+import { assignToInputs } from "../../commands/chaos/options/records/topics.ts"
+import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOutputFiles } from "../print/output-files.ts"
-import { Config } from "./config.ts"
-import { type ChaosValues, chaosFlags, flagOf } from "./flags.ts"
-import { optionsIn, recordSetIn, withoutUnset } from "./options.ts"
-import { replayArguments, savedOptions, withoutSearch } from "./replay.ts"
-import { systemOf } from "./systems.ts"
+import { ChaosConfigFile } from "./config.ts"
+import { type ChaosValues, chaosFlags, toFlagName } from "./flags.ts"
+import { parseOptions, readRecordSet, withoutUnset } from "./options.ts"
+import { readSavedOptions, replayArguments, withoutSearch } from "./replay.ts"
+import { chooseSystem } from "./systems.ts"
 
 /** A check as the user has asked for it. */
 export interface ChaosRequest {
   readonly command: readonly string[]
-  readonly options: GivenOptions
+  readonly options: UncheckedChaosOptions
   /** The flags, with those of the config file. */
   readonly values: ChaosValues
   argumentsToReplay(saved: string | undefined): readonly string[]
 }
 
 /** Combines the options, and checks them. Flags override a saved failure, and both override the config file. */
-export function requestOf(words: readonly string[], flags: ChaosValues, note: Note): ChaosRequest {
+export function parseChaosRequest(words: readonly string[], flags: ChaosValues, note: NoteCallback): ChaosRequest {
   const [file, second] = flags.config ?? []
   if (second !== undefined) throw new QuorateError("USAGE", `--config: expected one file, found also ${second}`)
-  const config = file === undefined ? undefined : new Config(file)
+  const config = file === undefined ? undefined : new ChaosConfigFile(file)
   const inFile = flags.replay === undefined ? { ...config?.values } : withoutSearch({ ...config?.values })
   const isForLocks = (flags.zookeeper ?? inFile.zookeeper) !== undefined
-  const base = located(config, {}, () => optionsIn(inFile, isForLocks))
-  return located(config, { ...flags, ...(words.length > 0 && { command: words }) }, () => {
+  const base = withErrorLocation(config, {}, () => parseOptions(inFile, isForLocks))
+  return withErrorLocation(config, { ...flags, ...(words.length > 0 && { command: words }) }, () => {
     const command = config && words.length === 0 ? config.command() : words
     const values = { ...inFile, ...flags }
-    const saved = savedOptions(values, note)
-    const given = overridden(base, { ...saved, ...optionsIn(flags, isForLocks) })
-    const system = systemOf({ ...given, ...((flags.records ?? config?.has("records")) && { records: [] }) })
+    const saved = readSavedOptions(values, note)
+    const given = mergeOptions(base, { ...saved, ...parseOptions(flags, isForLocks) })
+    const system = chooseSystem({ ...given, ...((flags.records ?? config?.has("records")) && { records: [] }) })
     const sets =
-      flags.records?.map((one) => recordSetIn(one, note)) ??
+      flags.records?.map((one) => readRecordSet(one, note)) ??
       (saved.records || flags.load || !config ? [] : config.records(note))
-    const options = { ...given, ...(sets.length > 0 && inputsOf(sets, given.input, note)) }
+    const options = { ...given, ...(sets.length > 0 && assignToInputs(sets, given.input, note)) }
     system.validate(command, options)
     checkOutputFiles({ ...values, records: sets.map((set) => set.file) })
     return { command, options, values, argumentsToReplay: (failure) => replayArguments(words, flags, failure) }
@@ -43,7 +43,7 @@ export function requestOf(words: readonly string[], flags: ChaosValues, note: No
 }
 
 /** Maps are merged by name. If one side requests a fault and the other skips it, `top` decides. */
-function overridden(base: GivenOptions, top: GivenOptions): GivenOptions {
+function mergeOptions(base: UncheckedChaosOptions, top: UncheckedChaosOptions): UncheckedChaosOptions {
   const maps = (["env", "set", "topics"] as const).filter((name) => base[name])
   return withoutUnset({
     ...base,
@@ -55,14 +55,14 @@ function overridden(base: GivenOptions, top: GivenOptions): GivenOptions {
 }
 
 /** Makes an error that begins with an option name the flag that was typed, or else the line in the config file. */
-function located<T>(config: Config | undefined, typed: object, work: () => T): T {
+function withErrorLocation<T>(config: ChaosConfigFile | undefined, typed: object, work: () => T): T {
   try {
     return work()
   } catch (error) {
     if (!(error instanceof QuorateError) || error.code !== "USAGE") throw error
-    const [, option = "", says = ""] = /^(?:--)?([\w-]+)\S*: (.*)$/s.exec(error.message) ?? []
-    const flag = flagOf(option)
-    if (config?.has(flag) && !(flag in typed)) throw config.errorAt([flag], says)
-    throw flag in chaosFlags ? new QuorateError("USAGE", `--${flag}: ${says}`) : error
+    const [, option = "", message = ""] = /^(?:--)?([\w-]+)\S*: (.*)$/s.exec(error.message) ?? []
+    const flag = toFlagName(option)
+    if (config?.has(flag) && !(flag in typed)) throw config.errorAt([flag], message)
+    throw flag in chaosFlags ? new QuorateError("USAGE", `--${flag}: ${message}`) : error
   }
 }

@@ -4,7 +4,7 @@ import { temporaryFile } from "../../../test/temporary-file.ts"
 import { readSaved } from "../../commands/chaos/options/saved.ts"
 import type { ChaosReport, FaultKind, ShrunkFailure } from "../../commands/chaos/types.ts"
 import type { Io } from "../io.ts"
-import { requestOf } from "./request.ts"
+import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
 
 const failureBy = (kind: FaultKind): ShrunkFailure => ({
@@ -21,7 +21,7 @@ test.each([false, true])("each failure is saved, and has a replay command and a 
   const save = temporaryFile("found.json", "")
   const junit = temporaryFile("junit.xml", "")
   const second = save.replace(".json", "-2.json")
-  const request = requestOf(["app"], { input: ["a"], env: ["B={brokers}"], save, junit, json }, expect.fail)
+  const request = parseChaosRequest(["app"], { input: ["a"], env: ["B={brokers}"], save, junit, json }, expect.fail)
   const lines: string[] = []
   const io: Partial<Io> = { out: (line) => lines.push(line), program: "quorate", width: 120 }
   expect(writeResults(report, request, io as Io)).toBe(true)

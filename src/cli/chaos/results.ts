@@ -1,17 +1,17 @@
 import { createHash } from "node:crypto"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
-import { savedText } from "../../commands/chaos/options/saved.ts"
-import { chaosLines } from "../../commands/chaos/words.ts"
+import { serializeFailure } from "../../commands/chaos/options/saved.ts"
+import { formatChaosReport } from "../../commands/chaos/words.ts"
 import { formatCommandLine } from "../../support/command-line.ts"
 import type { Io } from "../io.ts"
 import { type Case, junitXml } from "../print/junit.ts"
 import { writeOutput } from "../print/output-files.ts"
 import { writePages } from "../print/page-file.ts"
-import { chaosPage } from "./page.ts"
+import { buildChaosPage } from "./page.ts"
 import type { ChaosRequest } from "./request.ts"
 
 /** A failure, its new file if it has one, and the command that replays it. */
-interface Finding extends FailureOf {
+interface ReplayableFailure extends FailureOf {
   readonly saved: string | undefined
   readonly replay: string
 }
@@ -20,30 +20,32 @@ interface Finding extends FailureOf {
 export function writeResults(report: ReportOf, request: ChaosRequest, io: Io): boolean {
   const { values, command, argumentsToReplay } = request
   const shouldSave = values.replay === undefined || values.save !== undefined
-  const findings = [report.failure ?? [], report.otherFailures ?? []].flat().map((failure, index): Finding => {
-    const saved = shouldSave ? save(failure, index, request, io) : undefined
-    return { ...failure, saved, replay: formatCommandLine(io.program, ...argumentsToReplay(saved)) }
-  })
+  const findings = [report.failure ?? [], report.otherFailures ?? []]
+    .flat()
+    .map((failure, index): ReplayableFailure => {
+      const saved = shouldSave ? save(failure, index, request, io) : undefined
+      return { ...failure, saved, replay: formatCommandLine(io.program, ...argumentsToReplay(saved)) }
+    })
   const source = formatCommandLine("quorate chaos --", ...command)
   const isWritten =
     values.junit === undefined ||
     writeOutput(
       values.junit,
-      junitXml(source, report.seconds, [{ name: "chaos", cases: casesOf(report, findings) }]),
+      junitXml(source, report.seconds, [{ name: "chaos", cases: buildTestCases(report, findings) }]),
       io,
     )
   const replays = findings.map(({ replay }) => replay)
   const again = replays.map(
     (replay, index) => `Run ${replays.length > 1 ? `failure ${index + 1} ` : ""}again: ${replay}`,
   )
-  io.out(values.json ? jsonOf(report, findings) : [...chaosLines(report, io.width), ...again].join("\n"))
-  writePages(values.html, [chaosPage(report, source, replays)], io)
+  io.out(values.json ? formatJson(report, findings) : [...formatChaosReport(report, io.width), ...again].join("\n"))
+  writePages(values.html, [buildChaosPage(report, source, replays)], io)
   return isWritten && (!shouldSave || findings.every(({ saved }) => saved))
 }
 
 /** With `--save found.json`, further failures go to `found-2.json` and so on. */
 function save(failure: FailureOf, index: number, { options, values }: ChaosRequest, io: Io): string | undefined {
-  const text = savedText(options, failure)
+  const text = serializeFailure(options, failure)
   const file =
     values.save?.replace(/(\.\w+)?$/, index === 0 ? "$&" : `-${index + 1}$&`) ??
     `chaos-${failure.promise}-${createHash("sha256").update(text).digest("hex").slice(0, 6)}.json`
@@ -51,14 +53,14 @@ function save(failure: FailureOf, index: number, { options, values }: ChaosReque
 }
 
 /** Timelines hold thousands of log lines, and are meant for the HTML report. */
-function jsonOf(report: ReportOf, findings: readonly Finding[]): string {
+function formatJson(report: ReportOf, findings: readonly ReplayableFailure[]): string {
   const [failure, ...others] = findings.map((one) => ({ ...one, timeline: undefined }))
   const otherFailures = report.otherFailures && others
   return JSON.stringify({ ...report, timeline: undefined, failure, otherFailures, saved: failure?.saved }, null, 2)
 }
 
 /** One test case per property, and one more for each further failure of the same property. */
-function casesOf(report: ReportOf, findings: readonly Finding[]): readonly Case[] {
+function buildTestCases(report: ReportOf, findings: readonly ReplayableFailure[]): readonly Case[] {
   return Object.entries(report.checks).flatMap(([name, checks = 0]): Case | readonly Case[] => {
     const own = findings.filter(({ promise }) => promise === name)
     if (own.length > 0)
@@ -66,10 +68,10 @@ function casesOf(report: ReportOf, findings: readonly Finding[]): readonly Case[
         name: index === 0 ? name : `${name} (${index + 1})`,
         checks,
         outcome: { tag: "failure", message: failure.says },
-        details: [...chaosLines({ ...report, failure, otherFailures: [] }), `Run again: ${failure.replay}`],
+        details: [...formatChaosReport({ ...report, failure, otherFailures: [] }), `Run again: ${failure.replay}`],
       }))
     if (report.verdict === "undecided")
-      return { name, checks, outcome: { tag: "error", message: "undecided" }, details: chaosLines(report) }
+      return { name, checks, outcome: { tag: "error", message: "undecided" }, details: formatChaosReport(report) }
     const message = report.failure ? "another property was violated" : "nothing to check"
     return {
       name,

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs"
 import type { FailureOf, ReportOf } from "../../commands/chaos/core/outcome.ts"
-import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
-import { sightingLines } from "../../commands/chaos/words.ts"
+import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
+import { formatFirstFailure } from "../../commands/chaos/words.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { escapeControlCharacters } from "../../support/printable.ts"
 import { exitCodes, exitInterrupted, exitUnwritable } from "../exit.ts"
@@ -9,12 +9,12 @@ import type { Io } from "../io.ts"
 import { progressLine } from "../print/progress.ts"
 import { noteRelease } from "../print/release-note.ts"
 import type { ChaosValues } from "./flags.ts"
-import { requestOf } from "./request.ts"
+import { parseChaosRequest } from "./request.ts"
 import { writeResults } from "./results.ts"
-import { systemOf } from "./systems.ts"
+import { chooseSystem } from "./systems.ts"
 
 export async function runChaos(words: readonly string[], flags: ChaosValues, io: Io): Promise<number> {
-  const request = requestOf(words, flags, (says) => io.err(`note: ${escapeControlCharacters(says)}`))
+  const request = parseChaosRequest(words, flags, (message) => io.err(`note: ${escapeControlCharacters(message)}`))
   noteRelease(request.values.kafka, io)
   if (request.options.logs) createLogFolder(request.options.logs)
   const options = await withEffectiveSettings(request.options, io)
@@ -34,17 +34,17 @@ function createLogFolder(folder: string): void {
   }
 }
 
-async function withProgress(command: readonly string[], options: GivenOptions, io: Io): Promise<ReportOf> {
+async function withProgress(command: readonly string[], options: UncheckedChaosOptions, io: Io): Promise<ReportOf> {
   const progress = progressLine(io, io.now(), (line: string, seconds) => `… ${Math.round(seconds)} s: ${line}`)
   let latest = ""
   const timer = setInterval(() => progress.show(latest), 500)
   try {
-    return await systemOf(options).test(command, {
+    return await chooseSystem(options).test(command, {
       ...options,
       shouldStop: io.isInterrupted,
       onFailure(failure: FailureOf) {
         progress.end()
-        io.err(sightingLines(failure, io.width).join("\n"))
+        io.err(formatFirstFailure(failure, io.width).join("\n"))
       },
       onProgress(line: string) {
         latest = line
@@ -57,10 +57,10 @@ async function withProgress(command: readonly string[], options: GivenOptions, i
 }
 
 /** Names the settings without effect once, and drops them: a saved failure should not hold the passwords of a Compose file. */
-async function withEffectiveSettings(options: GivenOptions, io: Io): Promise<GivenOptions> {
+async function withEffectiveSettings(options: UncheckedChaosOptions, io: Io): Promise<UncheckedChaosOptions> {
   const { set } = options
   if (set === undefined) return options
-  const { ignoredSettings, stop } = await systemOf(options).serve(options, (line) =>
+  const { ignoredSettings, stop } = await chooseSystem(options).serve(options, (line) =>
     io.err(escapeControlCharacters(line)),
   )
   await stop()

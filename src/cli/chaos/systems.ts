@@ -1,40 +1,43 @@
 import type { ReportOf } from "../../commands/chaos/core/outcome.ts"
 import { testApplication, testLocks } from "../../commands/chaos/library.ts"
-import { lockOptionsSchema, lockSetupOf } from "../../commands/chaos/locks/setup.ts"
-import type { GivenOptions } from "../../commands/chaos/options/saved.ts"
+import { createLockSetup, lockOptionsSchema } from "../../commands/chaos/locks/setup.ts"
+import type { UncheckedChaosOptions } from "../../commands/chaos/options/saved.ts"
 import { optionsSchema } from "../../commands/chaos/options/schema.ts"
-import { setupOf } from "../../commands/chaos/options/setup.ts"
+import { createSetup } from "../../commands/chaos/options/setup.ts"
 import { type ServedCluster, startCluster, startEnsemble } from "../../serve/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 
 /** What differs between a check on Kafka and one on ZooKeeper. Both validate the options that they get. */
-interface System {
+interface TargetSystem {
   readonly options: object
   /** What to say of an option of the other system. */
   readonly refusal: string
   validate(command: readonly string[], options: object): unknown
   test(command: readonly string[], options: object): Promise<ReportOf>
-  serve(options: GivenOptions, log: (line: string) => void): Promise<Pick<ServedCluster, "ignoredSettings" | "stop">>
+  serve(
+    options: UncheckedChaosOptions,
+    log: (line: string) => void,
+  ): Promise<Pick<ServedCluster, "ignoredSettings" | "stop">>
 }
 
-const onKafka: System = {
+const onKafka: TargetSystem = {
   options: optionsSchema.shape,
   refusal: "only for locks and elections. Add --zookeeper 3",
-  validate: setupOf,
+  validate: createSetup,
   test: testApplication,
   serve: ({ brokers, kafka, set }, log) => startCluster({ brokers, kafka, set, log }),
 }
 
-const onZooKeeper: System = {
+const onZooKeeper: TargetSystem = {
   options: lockOptionsSchema.shape,
   refusal: "only for Kafka, so it cannot be combined with --zookeeper",
-  validate: lockSetupOf,
+  validate: createLockSetup,
   test: testLocks,
   serve: ({ zookeeper: servers, set }, log) => startEnsemble({ servers, set, log }),
 }
 
 /** Throws if the options mix both systems. */
-export function systemOf(options: GivenOptions): System {
+export function chooseSystem(options: UncheckedChaosOptions): TargetSystem {
   const system = options.zookeeper ? onZooKeeper : onKafka
   const foreign = Object.keys(options).find((name) => !(name in system.options))
   if (foreign) throw new QuorateError("USAGE", `${foreign}: ${system.refusal}`)

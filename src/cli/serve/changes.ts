@@ -48,26 +48,26 @@ function clusterLines({
 }
 
 /** The whole status, with the active faults and the triggers. */
-export const statusText = (status: ClusterStatus | EnsembleStatus): string =>
+export const formatStatus = (status: ClusterStatus | EnsembleStatus): string =>
   [
     ...statusLines(status),
     ...status.faults.map((command) => ["fault", command]),
     ...status.triggers.map(({ command, state, reason }) => [command, reason ? `${state}: ${reason}` : state]),
   ]
-    .map(([subject, says]) => escapeControlCharacters(`  ${subject}: ${says}`))
+    .map(([subject, description]) => escapeControlCharacters(`  ${subject}: ${description}`))
     .join("\n")
 
-const most = 20
+const changeLinesMax = 20
 
 /** What differs between two results of `statusLines`. */
-export function changeLines(
+export function formatChanges(
   before: ReadonlyMap<string, string>,
   after: ReadonlyMap<string, string>,
 ): readonly string[] {
   const lines = [...new Set([...after.keys(), ...before.keys()])]
     .filter((subject) => before.get(subject) !== after.get(subject))
     .map((subject) => escapeControlCharacters(`  ${subject}: ${after.get(subject) ?? "gone"}`))
-  return lines.length > most
-    ? [...lines.slice(0, most), `  and ${lines.length - most} more; type status to see all`]
+  return lines.length > changeLinesMax
+    ? [...lines.slice(0, changeLinesMax), `  and ${lines.length - changeLinesMax} more; type status to see all`]
     : lines
 }

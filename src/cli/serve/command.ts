@@ -12,8 +12,8 @@ import { checkOutputFiles, writeOutput } from "../print/output-files.ts"
 import { noteRelease } from "../print/release-note.ts"
 import { runConsole } from "./console.ts"
 import { clusterConsoleHelp, ensembleConsoleHelp, serveHelp } from "./help.ts"
-import { listenerFlags, listenerLines, listenerOptionsIn } from "./listeners.ts"
-import { clusterFlags, clusterOptionsIn } from "./options.ts"
+import { formatListeners, listenerFlags, parseListenerOptions } from "./listeners.ts"
+import { clusterFlags, parseClusterOptions } from "./options.ts"
 
 const ensembleFlags = [
   ...Object.keys(commonOptions),
@@ -42,8 +42,8 @@ export function serve(args: readonly string[], { io, help }: Pick<Context, "io" 
       `--${ofKafka} is for Kafka, and --zookeeper serves ZooKeeper alone. Leave one of them out`,
     )
   const options: ClusterOptions = {
-    ...clusterOptionsIn({ port: servers ? "2181" : "9092", ...values }),
-    ...listenerOptionsIn(values),
+    ...parseClusterOptions({ port: servers ? "2181" : "9092", ...values }),
+    ...parseListenerOptions(values),
     controllers: wholeNumber("controllers", values.controllers, 1, 5),
     http: wholeNumber("http", values.http, 0, 65535),
     memory: memorySize("memory", values.memory),
@@ -84,7 +84,7 @@ function announce(cluster: ServedCluster, kafka: string | undefined, isJson: boo
   noteRelease(kafka, io)
   const release = kafka === undefined ? "the newest Kafka" : `Kafka ${parseReleaseName(kafka)?.version}`
   io.err(`${formatCount(brokers.length, "broker")} with the rules of ${release}: bootstrap.servers=${bootstrapServers}`)
-  for (const line of listenerLines(cluster)) io.err(line)
+  for (const line of formatListeners(cluster)) io.err(line)
   const lacks = cluster.protocol.startsWith("SASL") ? "ACLs" : "authentication"
   io.err(`This cluster is for tests: it keeps everything in memory, and has no ${lacks}. Type crash 1, help or quit.`)
 }

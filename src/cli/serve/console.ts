@@ -4,7 +4,7 @@ import type { ServedCluster, ServedEnsemble } from "../../serve/index.ts"
 import { QuorateError } from "../../support/errors.ts"
 import { exitInterrupted } from "../exit.ts"
 import type { Io } from "../io.ts"
-import { changeLines, statusLines, statusText } from "./changes.ts"
+import { formatChanges, formatStatus, statusLines } from "./changes.ts"
 
 /** The status is polled for changes, often enough to look immediate. */
 const pollMs = 200
@@ -19,15 +19,15 @@ export async function runConsole(served: ServedCluster | ServedEnsemble, help: s
   function showChanges(): number {
     const before = shown
     shown = statusLines(served.status())
-    const lines = changeLines(before, shown)
+    const lines = formatChanges(before, shown)
     for (const line of lines) io.err(line)
     return lines.length
   }
-  function obey(line: string): void {
+  function runLine(line: string): void {
     const word = line.trim().toLowerCase()
     if (word === "quit" || word === "exit") hasQuit = true
     else if (word === "help" || word === "?") io.err(help)
-    else if (word === "status") io.err(statusText(served.status()))
+    else if (word === "status") io.err(formatStatus(served.status()))
     else if (word !== "") {
       served.run(line)
       if (showChanges() === 0) io.err("  ok")
@@ -35,7 +35,7 @@ export async function runConsole(served: ServedCluster | ServedEnsemble, help: s
   }
   const input = createInterface({ input: process.stdin }).on("line", (line) => {
     try {
-      obey(line)
+      runLine(line)
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
       io.err(`  ${error.message}`)

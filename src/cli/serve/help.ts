@@ -1,6 +1,6 @@
-import { clusterUsages, ensembleUsages, type Usage } from "../../serve/faults/usages.ts"
+import { clusterUsages, ensembleUsages, type FaultCommandUsage } from "../../serve/faults/usages.ts"
 
-const table = (rows: readonly Usage[]): string =>
+const table = (rows: readonly FaultCommandUsage[]): string =>
   rows.map(([usage, about]) => `  ${usage.padEnd(33)}${about}`).join("\n")
 
 export const clusterConsoleHelp = table([

@@ -20,10 +20,10 @@ export const listenerFlags = {
 
 type Values = ReturnType<typeof parse<typeof listenerFlags>>["values"]
 
-export function listenerOptionsIn(values: Values): ClusterOptions {
-  const advertised = new Map(namedAddresses(values.advertise))
+export function parseListenerOptions(values: Values): ClusterOptions {
+  const advertised = new Map(parseNamedAddresses(values.advertise))
   const listeners = new Map<string, ListenerOptions>()
-  for (const [name, text] of namedAddresses(values.listener)) {
+  for (const [name, text] of parseNamedAddresses(values.listener)) {
     // Unlike in Kafka, an empty host means loopback.
     const address = splitAddress(text.replace(/^:/, "127.0.0.1:"))
     if (name === "main" || address?.port === undefined)
@@ -39,13 +39,13 @@ export function listenerOptionsIn(values: Values): ClusterOptions {
     advertise: advertised.get("main"),
     listeners: Object.fromEntries(listeners),
     protocol: oneOf("protocol", values.protocol, securityProtocols),
-    tls: tlsIn(values),
-    users: values.user && usersIn(values.user),
+    tls: readTlsOptions(values),
+    users: values.user && parseUsers(values.user),
   }
 }
 
 /** Reads lists like Kafka's `listeners`. An address without a name is that of the main listener. */
-function namedAddresses(lists: readonly string[] = []): readonly (readonly [name: string, address: string])[] {
+function parseNamedAddresses(lists: readonly string[] = []): readonly (readonly [name: string, address: string])[] {
   return lists.flatMap((list) =>
     list.split(",").map((text, index) => {
       const [, name, address = text] = /^\s*([\w-]+):\/\/(.*)$/.exec(text) ?? []
@@ -56,24 +56,24 @@ function namedAddresses(lists: readonly string[] = []): readonly (readonly [name
   )
 }
 
-function tlsIn({ tls, "tls-cert": cert, "tls-key": key }: Values): ClusterOptions["tls"] {
+function readTlsOptions({ tls, "tls-cert": cert, "tls-key": key }: Values): ClusterOptions["tls"] {
   if (cert !== undefined) return { cert: readText(cert), key: readText(key ?? cert) }
   return key === undefined ? tls : refuse("--tls-key: expected --tls-cert too")
 }
 
-function usersIn(texts: readonly string[]): ClusterOptions["users"] {
-  const byName = groupBy(texts.map(userIn), ([name]) => name)
+function parseUsers(texts: readonly string[]): ClusterOptions["users"] {
+  const byName = groupBy(texts.map(parseUser), ([name]) => name)
   return Object.fromEntries([...byName].map(([name, same]) => [name, same.map(([, password]) => password)]))
 }
 
-function userIn(text: string): readonly [name: string, password: string] {
+function parseUser(text: string): readonly [name: string, password: string] {
   // The message must not repeat what may be a password.
   const [, name = "", password = ""] = /^([^:]+):(.+)$/s.exec(text) ?? refuse("--user: expected NAME:PASSWORD")
   return [name, password]
 }
 
 /** One line for each listener about which the cluster's URL does not say everything. */
-export const listenerLines = ({ listeners }: ServedCluster): readonly string[] =>
+export const formatListeners = ({ listeners }: ServedCluster): readonly string[] =>
   Object.entries(listeners).flatMap(([name, { bootstrapServers, protocol, bound }]) => {
     const mapping = bound.join() === bootstrapServers ? "" : `, listening on ${bound.join()}`
     if (name === "main" && protocol === "PLAINTEXT" && mapping === "") return []

@@ -1,4 +1,4 @@
-import { settingsIn } from "../../serve/pasted-settings.ts"
+import { parseSettings } from "../../serve/pasted-settings.ts"
 import type { ClusterOptions, TopicOptions } from "../../serve/types.ts"
 import { groupBy } from "../../support/collections.ts"
 import { QuorateError } from "../../support/errors.ts"
@@ -18,7 +18,7 @@ export const clusterFlags = {
 /** Any comma but that of `cleanup.policy=compact,delete`. */
 const betweenTopics = /(?<!cleanup\.policy=\w+),|,(?!\s*(?:compact|delete)(?:[:,]|$))/
 
-function topicIn(text: string): readonly [string, TopicOptions] {
+function parseTopic(text: string): readonly [string, TopicOptions] {
   const [, name, partitions, replicas, rest] =
     /^([^:]+)(?::(\d+)(?::(\d+))?)?((?::[\w.]+=[^:=]*)*)$/.exec(text.trim()) ?? []
   if (name === undefined)
@@ -43,7 +43,7 @@ function topicIn(text: string): readonly [string, TopicOptions] {
   ]
 }
 
-export function clusterOptionsIn({
+export function parseClusterOptions({
   port,
   brokers,
   topic = [],
@@ -51,7 +51,7 @@ export function clusterOptionsIn({
   set = [],
   "set-file": files = [],
 }: ReturnType<typeof parse<typeof clusterFlags>>["values"]): ClusterOptions {
-  const topics = topic.flatMap((text) => text.split(betweenTopics)).map(topicIn)
+  const topics = topic.flatMap((text) => text.split(betweenTopics)).map(parseTopic)
   for (const [name, same] of groupBy(topics, ([one]) => one))
     if (same.length > 1) throw new QuorateError("USAGE", `--topic: expected each topic once, found ${name} twice`)
   return {
@@ -61,8 +61,8 @@ export function clusterOptionsIn({
     kafka,
     set: Object.assign(
       {},
-      ...files.map((file) => settingsIn(readText(file), file)),
-      ...set.map((text) => settingsIn(text, "--set")),
+      ...files.map((file) => parseSettings(readText(file), file)),
+      ...set.map((text) => parseSettings(text, "--set")),
     ),
   }
 }

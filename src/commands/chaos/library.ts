@@ -1,7 +1,7 @@
 import type { ReportOf } from "./core/outcome.ts"
 import type { LockApplication, LockOptions, LockReport } from "./locks/types.ts"
 import type { Application, ChaosOptions, ChaosReport, FaultName, FaultPlan, FaultRun } from "./types.ts"
-import { chaosLines } from "./words.ts"
+import { formatChaosReport } from "./words.ts"
 
 /**
  * Tests a producer or consumer on in-memory clusters under random faults, and shrinks a failure to the smallest set of
@@ -13,8 +13,11 @@ import { chaosLines } from "./words.ts"
  */
 export async function testApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
   // A program that tests no application does not load the wire layer.
-  const [{ setupOf }, { searchFaults }] = await Promise.all([import("./options/setup.ts"), import("./search/check.ts")])
-  return searchFaults(setupOf(application, options))
+  const [{ createSetup }, { searchFaults }] = await Promise.all([
+    import("./options/setup.ts"),
+    import("./search/check.ts"),
+  ])
+  return searchFaults(createSetup(application, options))
 }
 
 /**
@@ -24,7 +27,7 @@ export async function testApplication(application: Application, options: ChaosOp
  * await assertApplication(["node", "app.js"], { input: "orders", output: "invoices", properties: ["order"] })
  */
 export async function assertApplication(application: Application, options: ChaosOptions): Promise<ChaosReport> {
-  return passed(await testApplication(application, options))
+  return assertPassed(await testApplication(application, options))
 }
 
 /**
@@ -40,8 +43,11 @@ export async function runFaultPlan(
   plan: FaultPlan<FaultName>,
   options: ChaosOptions,
 ): Promise<FaultRun> {
-  const [{ setupOf }, { playPlan }] = await Promise.all([import("./options/setup.ts"), import("./search/check.ts")])
-  return playPlan(setupOf(application, { ...options, plan }))
+  const [{ createSetup }, { runSinglePlan }] = await Promise.all([
+    import("./options/setup.ts"),
+    import("./search/check.ts"),
+  ])
+  return runSinglePlan(createSetup(application, { ...options, plan }))
 }
 
 /**
@@ -52,11 +58,11 @@ export async function runFaultPlan(
  * const report = await testLocks(["python3", "scheduler.py"], { leading: /running job/ })
  */
 export async function testLocks(application: LockApplication, options: LockOptions = {}): Promise<LockReport> {
-  const [{ lockSetupOf }, { searchLockFaults }] = await Promise.all([
+  const [{ createLockSetup }, { searchLockFaults }] = await Promise.all([
     import("./locks/setup.ts"),
     import("./locks/search/check.ts"),
   ])
-  return searchLockFaults(lockSetupOf(application, options))
+  return searchLockFaults(createLockSetup(application, options))
 }
 
 /**
@@ -66,11 +72,11 @@ export async function testLocks(application: LockApplication, options: LockOptio
  * await assertLocks(["python3", "scheduler.py"], { instances: 3 })
  */
 export async function assertLocks(application: LockApplication, options: LockOptions = {}): Promise<LockReport> {
-  return passed(await testLocks(application, options))
+  return assertPassed(await testLocks(application, options))
 }
 
-function passed<Report extends ReportOf>(report: Report): Report {
+function assertPassed<Report extends ReportOf>(report: Report): Report {
   if (report.verdict === "passed") return report
   const again = report.failure ? [`To run it again, add the option plan: ${JSON.stringify(report.failure.plan)}`] : []
-  throw new Error([...chaosLines(report), ...again].join("\n"))
+  throw new Error([...formatChaosReport(report), ...again].join("\n"))
 }

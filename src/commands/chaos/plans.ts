@@ -2,49 +2,53 @@ import * as fc from "fast-check"
 import { QuorateError } from "../../support/errors.ts"
 import { checkOptionNames } from "../../support/known-options.ts"
 import { formatSuggestion } from "../../support/nearest.ts"
-import { faultId, faultKinds, faultLabel, faultNames, usualFaults } from "./catalogue.ts"
+import { defaultFaults, faultId, faultKinds, faultLabel, faultNames } from "./catalogue.ts"
 import type { ChaosOptions, FaultKind, FaultPlan, PlannedFault } from "./types.ts"
 
 /** Requests that an application makes again and again. It makes the others when it starts, or after a fault. */
-const steady = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
+const recurringRequests = ["Produce", "Fetch", "OffsetCommit", "TxnOffsetCommit", "EndTxn"]
 
 const ofConsumerAndProducer = ["Metadata", "JoinGroup", "SyncGroup", "OffsetFetch", "Fetch", "Produce", "OffsetCommit"]
 
 /** A marker in the list of requests, for an application that uses a compacted topic. It triggers no fault. */
-export const compactionSign = "compaction"
+export const compactionMarker = "compaction"
 
-const needs = {
+const preconditions = {
   group: { signs: ["JoinGroup", "ConsumerGroupHeartbeat"], lack: "the application joins no group" },
   transactions: { signs: ["EndTxn"], lack: "the application uses no transactions" },
   proxy: { signs: ["dependency"], lack: "no request goes through a --proxy" },
-  compaction: { signs: [compactionSign], lack: "the application uses no compacted topic" },
+  compaction: { signs: [compactionMarker], lack: "the application uses no compacted topic" },
 }
 
-function needOf(kind: FaultKind): (typeof needs)["group"] | undefined {
+function preconditionOf(kind: FaultKind): (typeof preconditions)["group"] | undefined {
   const about = faultKinds[kind]
-  return "needs" in about ? needs[about.needs] : undefined
+  return "needs" in about ? preconditions[about.needs] : undefined
 }
 
 /** What an application with these requests lacks for a kind of fault. */
-export const lackOf = (kind: FaultKind, requests: readonly string[]): string | undefined =>
-  needOf(kind)?.signs.some((sign) => requests.some((api) => api.startsWith(sign))) ? undefined : needOf(kind)?.lack
+export const findUnmetPrecondition = (kind: FaultKind, requests: readonly string[]): string | undefined =>
+  preconditionOf(kind)?.signs.some((sign) => requests.some((api) => api.startsWith(sign)))
+    ? undefined
+    : preconditionOf(kind)?.lack
 
 /** The requests of a typical application, plus those that the named faults need. */
-const usualRequests = (faults: ChaosOptions["faults"] = []): readonly string[] => [
+const defaultRequests = (faults: ChaosOptions["faults"] = []): readonly string[] => [
   ...new Set([
     ...ofConsumerAndProducer,
-    ...kindsIn(faults.filter((name) => name !== "default")).flatMap((kind) => needOf(kind)?.signs[0] ?? []),
+    ...resolveFaultKinds(faults.filter((name) => name !== "default")).flatMap(
+      (kind) => preconditionOf(kind)?.signs[0] ?? [],
+    ),
   ]),
 ]
 
-export const isOfRequest = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
-export const isOfRecord = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
+export const isRequestFault = (kind: FaultKind): boolean => /-(request|answer)$/.test(kind)
+export const isRecordFault = (kind: FaultKind): boolean => kind === "slow" || kind === "fail" || kind === "poison"
 
 /** The triggers of the proxies are `dependency`, `dependency2` and so on. */
 export const dependencyTrigger = (index: number): string => `dependency${index === 0 ? "" : index + 1}`
 export const isDependency = (trigger: string): boolean => /^dependency\d*$/.test(trigger)
 
-function knownFault(name: Parameters<typeof faultId>[0]): FaultKind {
+function parseFault(name: Parameters<typeof faultId>[0]): FaultKind {
   const kind = faultId(name)
   if (Object.hasOwn(faultKinds, kind)) return kind
   throw new QuorateError(
@@ -53,11 +57,11 @@ function knownFault(name: Parameters<typeof faultId>[0]): FaultKind {
   )
 }
 
-export const kindsIn = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
-  ...new Set(faults.flatMap((kind) => (kind === "default" ? usualFaults : knownFault(kind)))),
+export const resolveFaultKinds = (faults: ChaosOptions["faults"] = ["default"]): readonly FaultKind[] => [
+  ...new Set(faults.flatMap((kind) => (kind === "default" ? defaultFaults : parseFault(kind)))),
 ]
 
-function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): fc.Arbitrary<PlannedFault> {
+function arbitraryFault(kinds: readonly FaultKind[], requests: readonly string[]): fc.Arbitrary<PlannedFault> {
   const point = (weight: number, names: readonly string[], max: number) =>
     names.length === 0
       ? []
@@ -66,20 +70,20 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
   const atRequest = [
     ...point(
       4,
-      requests.filter((api) => steady.includes(api)),
+      requests.filter((api) => recurringRequests.includes(api)),
       4,
     ),
     ...point(
       2,
-      requests.filter((api) => !steady.includes(api) && !isDependency(api) && api !== compactionSign),
+      requests.filter((api) => !recurringRequests.includes(api) && !isDependency(api) && api !== compactionMarker),
       1,
     ),
   ]
   const atDependency = point(4, requests.filter(isDependency), 12)
   function pointsOf(kind: FaultKind): typeof atRecord {
     if (faultKinds[kind].family === "dependency") return atDependency
-    if (isOfRecord(kind)) return atRecord
-    if (isOfRequest(kind)) return atRequest
+    if (isRecordFault(kind)) return atRecord
+    if (isRequestFault(kind)) return atRequest
     return [...atRecord, ...atRequest, ...atDependency]
   }
   return fc.oneof(
@@ -103,16 +107,16 @@ function faultAmong(kinds: readonly FaultKind[], requests: readonly string[]): f
 export function faultPlans(
   options: Pick<ChaosOptions, "faults"> & { readonly requests?: readonly string[] } = {},
 ): fc.Arbitrary<FaultPlan> {
-  const { faults, requests = usualRequests(faults) } = checkOptionNames("faultPlans", options, {
+  const { faults, requests = defaultRequests(faults) } = checkOptionNames("faultPlans", options, {
     faults: true,
     requests: true,
   })
-  const kinds = kindsIn(faults).filter((kind) => lackOf(kind, requests) === undefined)
+  const kinds = resolveFaultKinds(faults).filter((kind) => findUnmetPrecondition(kind, requests) === undefined)
   if (kinds.length === 0) return fc.constant([])
   const inFamily = (...families: string[]): readonly FaultKind[] =>
     kinds.filter((kind) => families.includes(faultKinds[kind].family))
   const some = (among: readonly FaultKind[], maxLength: number): fc.Arbitrary<FaultPlan> =>
-    fc.array(faultAmong(among.length > 0 ? among : kinds, requests), { minLength: 1, maxLength })
+    fc.array(arbitraryFault(among.length > 0 ? among : kinds, requests), { minLength: 1, maxLength })
   const after = (first: readonly FaultKind[], rest: fc.Arbitrary<FaultPlan>): fc.Arbitrary<FaultPlan> =>
     fc
       .tuple(

@@ -6,14 +6,14 @@ import type { FailureOf, ReportOf } from "./core/outcome.ts"
 import type { ApplicationFailure, RunEvidence } from "./types.ts"
 
 /** A report in sentences, for the terminal, a page or an error. */
-export interface ChaosWords {
+export interface ChaosReportText {
   readonly verdict: string
   readonly says: string
   readonly story: readonly string[]
   readonly remarks: readonly string[]
 }
 
-function tally(title: string, counts: ReportOf["checks"], never: string): readonly string[] {
+function formatCounts(title: string, counts: ReportOf["checks"], never: string): readonly string[] {
   const some = Object.entries(counts).flatMap(([name, count = 0]) =>
     count > 0 ? `${name} ${formatNumber(count)}` : [],
   )
@@ -35,7 +35,7 @@ const unfiredLines = ({ unfired = {} }: ReportOf): readonly string[] =>
     ([cause, kinds]) => `Never injected: ${kinds.map(([kind]) => faultLabel(kind)).join(", ")} (${cause})`,
   )
 
-function failureWords(failure: FailureOf, effort = ""): ChaosWords {
+function describeFailure(failure: FailureOf, effort = ""): ChaosReportText {
   const { promise: property, story, cure, plan, shrunkFrom, repeats, reruns } = failure
   const faults = plan.map(({ kind }) => faultLabel(kind)).join(", ") || "none"
   return {
@@ -50,15 +50,15 @@ function failureWords(failure: FailureOf, effort = ""): ChaosWords {
   }
 }
 
-export const effortOf = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
+export const describeEffort = ({ runs, runsWithoutFaults, seed, seconds }: ReportOf): string =>
   `${formatCount(runs, "run")}${runsWithoutFaults ? ` (${runsWithoutFaults} without faults)` : ""} with seed ${seed}, ${Math.round(seconds)} s`
 
-export function chaosWords(report: ReportOf): ChaosWords {
+export function describeChaosReport(report: ReportOf): ChaosReportText {
   const { verdict, failure, doubts, notes = [], checks, outputs = {}, fired } = report
-  const effort = effortOf(report)
+  const effort = describeEffort(report)
   const asides = notes.map((note) => `Note: ${note}`)
   if (failure) {
-    const words = failureWords(failure, ` ${effort}.`)
+    const words = describeFailure(failure, ` ${effort}.`)
     return { ...words, remarks: [...words.remarks, ...asides] }
   }
   const injected = Object.entries(fired).flatMap(([kind, count = 0]) =>
@@ -71,11 +71,11 @@ export function chaosWords(report: ReportOf): ChaosWords {
     story: [],
     remarks: [
       effort,
-      ...doubts.slice(1, 6).map((doubt) => `Also: ${doubt}`),
-      ...tally("Checks", checks, "Nothing to check for").map((line) =>
+      ...doubts.slice(1, 6).map((reason) => `Also: ${reason}`),
+      ...formatCounts("Checks", checks, "Nothing to check for").map((line) =>
         line.replace(/for: nothing-lost/, "$& (it is about reported acknowledgements)"),
       ),
-      ...tally("Outputs", outputs, "Stayed empty"),
+      ...formatCounts("Outputs", outputs, "Stayed empty"),
       ...(injected.length > 0
         ? [`Faults injected: ${injected.join(", ")}`, ...unfiredLines(report)]
         : ["Faults injected: none"]),
@@ -85,18 +85,18 @@ export function chaosWords(report: ReportOf): ChaosWords {
   }
 }
 
-export const chaosLines = (report: ReportOf, width = 120): readonly string[] => [
-  ...linesOf(chaosWords(report), width),
+export const formatChaosReport = (report: ReportOf, width = 120): readonly string[] => [
+  ...formatLines(describeChaosReport(report), width),
   ...(report.otherFailures ?? []).flatMap((failure, index) => [
     "",
     `Failure ${index + 2}`,
-    ...linesOf(failureWords(failure), width),
+    ...formatLines(describeFailure(failure), width),
   ]),
 ]
 
 /** A failure as it is first seen. */
-export const sightingLines = ({ promise, story }: ApplicationFailure<string>, width = 120): readonly string[] =>
-  linesOf(
+export const formatFirstFailure = ({ promise, story }: ApplicationFailure<string>, width = 120): readonly string[] =>
+  formatLines(
     {
       verdict: /catch|again/.test(promise) ? "A run seems stuck" : "A run failed",
       says: `${promise}. Shrinking and confirming it now`,
@@ -106,7 +106,7 @@ export const sightingLines = ({ promise, story }: ApplicationFailure<string>, wi
     width,
   )
 
-function linesOf({ verdict, says, story, remarks }: ChaosWords, width: number): readonly string[] {
+function formatLines({ verdict, says, story, remarks }: ChaosReportText, width: number): readonly string[] {
   const steps = story.flatMap((line, index) =>
     wrapText(escapeControlCharacters(line), width, `${`${index + 1}`.padStart(4)}  `, "      "),
   )

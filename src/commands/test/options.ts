@@ -1,5 +1,5 @@
 import type { CommandCall } from "../../oracle/strict/core/feature.ts"
-import { usualTimeout } from "../../wire/url.ts"
+import { defaultTimeoutSeconds } from "../../wire/url.ts"
 
 /** A divergence that was saved, to be run again. */
 export interface SavedCase {
@@ -71,7 +71,14 @@ export interface TestOptions {
   readonly onProgress?: ((progress: TestProgress) => void) | undefined
 }
 
-export const defaults = { seed: 1, runs: 400, budget: 30, timeout: usualTimeout, parallel: 8, faults: 3 } as const
+export const defaults = {
+  seed: 1,
+  runs: 400,
+  budget: 30,
+  timeout: defaultTimeoutSeconds,
+  parallel: 8,
+  faults: 3,
+} as const
 
 /** The largest values that make sense. */
 export const maxima = { timeout: 3600, parallel: 64 } as const

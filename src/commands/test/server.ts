@@ -1,5 +1,5 @@
 import type { ExchangeFields } from "../../oracle/strict/core/pattern.ts"
-import type { Access } from "../../wire/access.ts"
+import type { ClientSecurity } from "../../wire/access.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "./concurrent/workload.ts"
 import type { VersionUse } from "./report.ts"
 
@@ -92,7 +92,7 @@ export interface TestConnectOptions {
   readonly prefix: string
   /** In milliseconds. */
   readonly timeout: number
-  readonly access: Access
+  readonly access: ClientSecurity
   readonly allowAdvertised: boolean
   readonly allowShared: boolean
   readonly shouldStop?: () => boolean

@@ -2,7 +2,7 @@ import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { readerOf, textOf } from "../../../test/page/reading.ts"
 import { fileIn } from "../../../test/toy-io.ts"
-import { chaosPage } from "../../cli/chaos/page.ts"
+import { buildChaosPage } from "../../cli/chaos/page.ts"
 import { pageText } from "../../cli/print/page-text.ts"
 import type { ChaosReport, RunTimeline, ShrunkFailure } from "../../commands/chaos/types.ts"
 
@@ -55,7 +55,7 @@ function pageOf(parts: Partial<ChaosReport>): string {
     seconds: 9,
     ...parts,
   }
-  return fileIn(folder, "chaos.html", pageText(chaosPage(report, markup, ["replay first", "replay second"])))
+  return fileIn(folder, "chaos.html", pageText(buildChaosPage(report, markup, ["replay first", "replay second"])))
 }
 
 const visible = (page: Page, selector: string): Promise<string[]> =>

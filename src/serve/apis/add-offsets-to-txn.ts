@@ -1,12 +1,12 @@
 import { offsetsLog } from "../../model/transactions/entries.ts"
-import { code, serves } from "../api.ts"
-import { askTransaction, senderOf } from "../transactions.ts"
+import { defineApi, toErrorCode } from "../api.ts"
+import { callTransactionCoordinator, senderOf } from "../transactions.ts"
 
-export const serveAddOffsetsToTxn = serves("AddOffsetsToTxn", [0, 4], async (request, at) => {
-  const { error } = await askTransaction(at, {
+export const serveAddOffsetsToTxn = defineApi("AddOffsetsToTxn", [0, 4], async (request, context) => {
+  const { error } = await callTransactionCoordinator(context, {
     kind: "AddPartitionsToTxn",
     ...senderOf(request),
     partition: offsetsLog,
   })
-  return { errorCode: code(error) }
+  return { errorCode: toErrorCode(error) }
 })

@@ -1,12 +1,12 @@
-import { type AnyError, code, type FoundPartition, findPartition, serves } from "../api.ts"
+import { defineApi, type FoundPartition, findPartition, type ServedErrorName, toErrorCode } from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { isInternal } from "../topics.ts"
-import { askTransaction, senderOf } from "../transactions.ts"
+import { callTransactionCoordinator, senderOf } from "../transactions.ts"
 
 /** It adds all partitions or none. */
-export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], async (request, at) => {
-  const find = (name: string, index: number): FoundPartition | AnyError =>
-    isInternal(name) ? "TOPIC_AUTHORIZATION_FAILED" : findPartition(at, { name }, index)
+export const serveAddPartitionsToTxn = defineApi("AddPartitionsToTxn", [0, 3], async (request, context) => {
+  const find = (name: string, index: number): FoundPartition | ServedErrorName =>
+    isInternal(name) ? "TOPIC_AUTHORIZATION_FAILED" : findPartition(context, { name }, index)
   const found = request.topics.flatMap(({ name, partitions }) => partitions.map((index) => find(name, index)))
   const all = found.flatMap((one) => (typeof one === "string" ? [] : one.partition))
   if (all.length < found.length)
@@ -18,13 +18,13 @@ export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], asyn
             const one = find(name, partitionIndex)
             return {
               partitionIndex,
-              partitionErrorCode: code(typeof one === "string" ? one : "OPERATION_NOT_ATTEMPTED"),
+              partitionErrorCode: toErrorCode(typeof one === "string" ? one : "OPERATION_NOT_ATTEMPTED"),
             }
           }),
         }),
       ),
     }
-  const { error } = await askTransaction(at, {
+  const { error } = await callTransactionCoordinator(context, {
     kind: "AddPartitionsToTxn",
     ...senderOf(request),
     partition: all[0] ?? "",
@@ -33,7 +33,10 @@ export const serveAddPartitionsToTxn = serves("AddPartitionsToTxn", [0, 3], asyn
   return {
     resultsByTopic: request.topics.map(({ name, partitions }) => ({
       name,
-      resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: code(error) })),
+      resultsByPartition: partitions.map((partitionIndex) => ({
+        partitionIndex,
+        partitionErrorCode: toErrorCode(error),
+      })),
     })),
   }
 })

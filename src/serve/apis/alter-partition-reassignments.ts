@@ -2,12 +2,12 @@ import type { BrokerId, PartitionName } from "../../model/broker/ids.ts"
 import { partitionName } from "../../model/broker/names.ts"
 import type { ControllerDecision } from "../../model/kraft/controller/decision.ts"
 import { withoutReassignment, withReplicas } from "../../model/kraft/controller/reassign.ts"
-import { forwarded, serves } from "../api.ts"
+import { defineApi, forwardToController } from "../api.ts"
 
-export const serveAlterPartitionReassignments = serves("AlterPartitionReassignments", [0, 1], (request, at) => {
+export const serveAlterPartitionReassignments = defineApi("AlterPartitionReassignments", [0, 1], (request, context) => {
   const { topics, allowReplicationFactorChange } = request
   if (topics.length === 0) return {}
-  const { driver } = at.server
+  const { driver } = context.server
   function decide(partition: PartitionName, replicas: readonly BrokerId[] | null): ControllerDecision {
     const { kraft, metadata } = driver
     if (replicas === null) return withoutReassignment(kraft.rules, metadata, partition)
@@ -22,7 +22,7 @@ export const serveAlterPartitionReassignments = serves("AlterPartitionReassignme
       name,
       partitions: partitions.map(({ partitionIndex, replicas }) => ({
         partitionIndex,
-        ...forwarded(at, () => driver.administer(decide(partitionName(name, partitionIndex), replicas))),
+        ...forwardToController(context, () => driver.administer(decide(partitionName(name, partitionIndex), replicas))),
       })),
     })),
   }

@@ -1,10 +1,17 @@
 import { type Api, apis } from "../../wire/kafka/messages.ts"
-import { type AnyError, type Arrived, code, type RequestOf, type ServedApi, serves } from "../api.ts"
-import { featuresOf } from "../releases.ts"
+import {
+  type ApiRequest,
+  type BrokerRequestContext,
+  defineApi,
+  type ServedApi,
+  type ServedErrorName,
+  toErrorCode,
+} from "../api.ts"
+import { listFeatures } from "../releases.ts"
 
 /** Lists `offered`, of which it is a part. */
 export const serveApiVersions = (offered: ReadonlyMap<Api, ServedApi>): ServedApi =>
-  serves("ApiVersions", [0, 5], (request, at) => {
+  defineApi("ApiVersions", [0, 5], (request, context) => {
     const apiKeys = [...offered.values()].map(({ api, versions: [first, maxVersion] }) => ({
       apiKey: apis[api].key,
       // Old releases of librdkafka compress only if Produce 0 is listed (KAFKA-18659).
@@ -12,15 +19,15 @@ export const serveApiVersions = (offered: ReadonlyMap<Api, ServedApi>): ServedAp
       maxVersion,
     }))
     const own = apiKeys.filter(({ apiKey }) => apiKey === apis.ApiVersions.key)
-    if (own.some(({ maxVersion }) => at.version < 0 || at.version > maxVersion))
-      return { errorCode: code("UNSUPPORTED_VERSION"), apiKeys: own }
-    const error = errorOf(request, at)
-    if (error !== null) return { errorCode: code(error) }
-    const features = featuresOf(at.server.plan)
+    if (own.some(({ maxVersion }) => context.version < 0 || context.version > maxVersion))
+      return { errorCode: toErrorCode("UNSUPPORTED_VERSION"), apiKeys: own }
+    const error = validateRequest(request, context)
+    if (error !== null) return { errorCode: toErrorCode(error) }
+    const features = listFeatures(context.server.plan)
     return {
       apiKeys: apiKeys.sort((a, b) => a.apiKey - b.apiKey),
       // Older clients refuse a range that begins at 0.
-      supportedFeatures: features.filter(({ minVersion }) => at.version >= 4 || minVersion > 0),
+      supportedFeatures: features.filter(({ minVersion }) => context.version >= 4 || minVersion > 0),
       finalizedFeaturesEpoch: 1,
       finalizedFeatures: features
         .filter(({ level }) => level > 0)
@@ -31,7 +38,10 @@ export const serveApiVersions = (offered: ReadonlyMap<Api, ServedApi>): ServedAp
 const softwareName = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
 
 /** From version 5 on, a client may say which broker it means to reach. */
-function errorOf(request: RequestOf<"ApiVersions">, { server, broker, version }: Arrived): AnyError | null {
+function validateRequest(
+  request: ApiRequest<"ApiVersions">,
+  { server, broker, version }: BrokerRequestContext,
+): ServedErrorName | null {
   const { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId } = request
   if (version >= 3 && !(softwareName.test(clientSoftwareName) && softwareName.test(clientSoftwareVersion)))
     return "INVALID_REQUEST"

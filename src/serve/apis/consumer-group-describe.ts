@@ -1,16 +1,17 @@
 import { groupState, heldBy } from "../../model/groups/coordinator/group.ts"
 import { preferredAssignor } from "../../model/groups/coordinator/subscription.ts"
-import { code, errorFields, serves } from "../api.ts"
-import { assignmentOf, groupAtBroker, groupOperations } from "../groups.ts"
+import { defineApi, errorFields, toErrorCode } from "../api.ts"
+import { groupAtBroker, groupOperations, toWireAssignment } from "../groups.ts"
 
-export const serveConsumerGroupDescribe = serves(
+export const serveConsumerGroupDescribe = defineApi(
   "ConsumerGroupDescribe",
   [0, 1],
-  ({ groupIds, includeAuthorizedOperations }, at) => ({
+  ({ groupIds, includeAuthorizedOperations }, context) => ({
     groups: groupIds.map((groupId) => {
-      if (groupId === "") return { groupId, errorCode: code("INVALID_GROUP_ID") }
-      if (!at.server.driver.groups.at(at.broker)) return { groupId, errorCode: code("NOT_COORDINATOR") }
-      const group = groupAtBroker(at, groupId)
+      if (groupId === "") return { groupId, errorCode: toErrorCode("INVALID_GROUP_ID") }
+      if (!context.server.driver.groups.at(context.broker))
+        return { groupId, errorCode: toErrorCode("NOT_COORDINATOR") }
+      const group = groupAtBroker(context, groupId)
       if (group?.type !== "consumer")
         return { groupId, ...errorFields(["GROUP_ID_NOT_FOUND", `${groupId} is not a consumer group (KIP-848)`]) }
       const members = group.members.map((one) => ({
@@ -20,8 +21,8 @@ export const serveConsumerGroupDescribe = serves(
         memberEpoch: one.epoch,
         subscribedTopicNames: one.topics,
         subscribedTopicRegex: one.pattern?.regex ?? "",
-        assignment: assignmentOf(at, heldBy(one)),
-        targetAssignment: assignmentOf(at, one.target),
+        assignment: toWireAssignment(context, heldBy(one)),
+        targetAssignment: toWireAssignment(context, one.target),
         memberType: one.protocols === null ? 1 : 0,
       }))
       return {
@@ -30,7 +31,7 @@ export const serveConsumerGroupDescribe = serves(
         groupState: groupState(group),
         assignorName: preferredAssignor(group),
         members,
-        ...(includeAuthorizedOperations && { authorizedOperations: groupOperations(at) }),
+        ...(includeAuthorizedOperations && { authorizedOperations: groupOperations(context) }),
       }
     }),
   }),

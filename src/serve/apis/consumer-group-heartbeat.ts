@@ -1,33 +1,41 @@
 import { partitionName } from "../../model/broker/names.ts"
 import { deletedTopic } from "../../model/groups/coordinator/group.ts"
 import type { ConsumerGroupHeartbeat } from "../../model/groups/coordinator/requests.ts"
-import { type Arrived, code, type RequestOf, serves } from "../api.ts"
-import { askGroup, assignmentOf, newConsumerId } from "../groups.ts"
+import { type ApiRequest, type BrokerRequestContext, defineApi, toErrorCode } from "../api.ts"
+import { callGroupCoordinator, newConsumerId, toWireAssignment } from "../groups.ts"
 import { compilePattern, patternLengthMax } from "../patterns.ts"
 import { topicsAt } from "../topic-index.ts"
 
-export const serveConsumerGroupHeartbeat = serves("ConsumerGroupHeartbeat", [0, 1], async (request, at) => {
+export const serveConsumerGroupHeartbeat = defineApi("ConsumerGroupHeartbeat", [0, 1], async (request, context) => {
   const more = { newMemberId: request.memberId || newConsumerId(), compile: compilePattern }
-  const response = await askGroup(at, request.groupId, inputOf(request, at), more)
+  const response = await callGroupCoordinator(context, request.groupId, toModelInput(request, context), more)
   const { error, message = null, memberId = null, generation = 0, partitions } = response
   if (error !== "NONE")
-    return { errorCode: code(error), errorMessage: error === "INVALID_REGULAR_EXPRESSION" ? aboutPatterns : message }
+    return {
+      errorCode: toErrorCode(error),
+      errorMessage: error === "INVALID_REGULAR_EXPRESSION" ? aboutPatterns : message,
+    }
   return {
     memberId,
     memberEpoch: generation,
     heartbeatIntervalMs:
-      request.memberEpoch < 0 ? 0 : at.server.plan.settings.ofGroup(request.groupId, "consumer.heartbeat.interval.ms"),
-    assignment: partitions ? assignmentOf(at, partitions) : null,
+      request.memberEpoch < 0
+        ? 0
+        : context.server.plan.settings.ofGroup(request.groupId, "consumer.heartbeat.interval.ms"),
+    assignment: partitions ? toWireAssignment(context, partitions) : null,
   }
 })
 
 const aboutPatterns = `expected an RE2 pattern of up to ${patternLengthMax} characters`
 
 /** The request has null or −1 in each field that has not changed. */
-function inputOf(request: RequestOf<"ConsumerGroupHeartbeat">, at: Arrived): ConsumerGroupHeartbeat {
+function toModelInput(
+  request: ApiRequest<"ConsumerGroupHeartbeat">,
+  context: BrokerRequestContext,
+): ConsumerGroupHeartbeat {
   const { memberId, instanceId, memberEpoch, rackId, serverAssignor: assignor, topicPartitions } = request
   const { rebalanceTimeoutMs: rebalanceMs, subscribedTopicNames: topics, subscribedTopicRegex: regex } = request
-  const { byUuid } = topicsAt(at.server, at.broker)
+  const { byUuid } = topicsAt(context.server, context.broker)
   // A UUID ends with the id that the model has given its topic.
   const nameOf = (uuid: string): string => byUuid.get(uuid)?.name ?? deletedTopic(Number.parseInt(uuid.slice(-8), 16))
   const owned = topicPartitions?.flatMap(({ topicId, partitions }) =>
@@ -35,7 +43,7 @@ function inputOf(request: RequestOf<"ConsumerGroupHeartbeat">, at: Arrived): Con
   )
   return {
     kind: "ConsumerGroupHeartbeat",
-    apiVersion: at.version,
+    apiVersion: context.version,
     memberId,
     instanceId,
     memberEpoch,
@@ -44,9 +52,9 @@ function inputOf(request: RequestOf<"ConsumerGroupHeartbeat">, at: Arrived): Con
     owned: owned ?? null,
     isFull: rebalanceMs !== -1 && (topics ?? regex) !== null && topicPartitions !== null,
     profile: {
-      clientId: at.clientId,
-      clientHost: at.clientHost,
-      sessionMs: at.server.plan.settings.ofGroup(request.groupId, "consumer.session.timeout.ms"),
+      clientId: context.clientId,
+      clientHost: context.clientHost,
+      sessionMs: context.server.plan.settings.ofGroup(request.groupId, "consumer.session.timeout.ms"),
       ...(rebalanceMs !== -1 && { rebalanceMs }),
       ...(rackId !== null && { rackId }),
       ...(assignor !== null && { assignor }),

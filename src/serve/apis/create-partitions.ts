@@ -1,20 +1,20 @@
 import { withMorePartitions } from "../../model/kraft/controller/topics.ts"
 import { groupBy } from "../../support/collections.ts"
-import { forwarded, serves } from "../api.ts"
+import { defineApi, forwardToController } from "../api.ts"
 import { topicsAt } from "../topic-index.ts"
-import { overPartitionLimit } from "../topics.ts"
+import { checkPartitionLimit } from "../topics.ts"
 
-export const serveCreatePartitions = serves("CreatePartitions", [0, 3], ({ topics, validateOnly }, at) => ({
+export const serveCreatePartitions = defineApi("CreatePartitions", [0, 3], ({ topics, validateOnly }, context) => ({
   results: [...groupBy(topics, ({ name }) => name)].map(([name, [{ count, assignments }, twice]]) => ({
     name,
-    ...forwarded(at, () => {
+    ...forwardToController(context, () => {
       if (twice) return ["INVALID_REQUEST", "the request names the topic twice"]
-      const { driver } = at.server
-      const before = topicsAt(at.server).byName.get(name)?.partitions.length
+      const { driver } = context.server
+      const before = topicsAt(context.server).byName.get(name)?.partitions.length
       if (before === undefined) return "UNKNOWN_TOPIC_OR_PARTITION"
       if (count <= before) return ["INVALID_PARTITIONS", `the topic has ${before} partitions already`]
       if (assignments !== null && assignments.length !== count - before) return "INVALID_REPLICA_ASSIGNMENT"
-      const refused = overPartitionLimit(at.server, count - before)
+      const refused = checkPartitionLimit(context.server, count - before)
       if (refused !== null) return refused
       const decision = withMorePartitions(
         driver.kraft,

@@ -1,11 +1,11 @@
-import { code, serves } from "../api.ts"
-import { askGroup } from "../groups.ts"
+import { defineApi, toErrorCode } from "../api.ts"
+import { callGroupCoordinator } from "../groups.ts"
 
-export const serveDeleteGroups = serves("DeleteGroups", [0, 3], async ({ groupsNames }, at) => ({
+export const serveDeleteGroups = defineApi("DeleteGroups", [0, 3], async ({ groupsNames }, context) => ({
   results: await Promise.all(
     [...new Set(groupsNames)].map(async (groupId) => ({
       groupId,
-      errorCode: code((await askGroup(at, groupId, { kind: "DeleteGroups" })).error),
+      errorCode: toErrorCode((await callGroupCoordinator(context, groupId, { kind: "DeleteGroups" })).error),
     })),
   ),
 }))

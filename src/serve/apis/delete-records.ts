@@ -1,11 +1,19 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { findDeletionEnd, lowWatermark } from "../../model/served/delete-records.ts"
-import { type AnyError, type Arrived, code, type FoundPartition, findPartition, liveBrokers, serves } from "../api.ts"
+import {
+  type BrokerRequestContext,
+  defineApi,
+  type FoundPartition,
+  findPartition,
+  liveBrokers,
+  type ServedErrorName,
+  toErrorCode,
+} from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { rememberTimes } from "../record-times.ts"
 import { isInternal } from "../topics.ts"
 
-export const serveDeleteRecords = serves("DeleteRecords", [0, 2], async ({ topics, timeoutMs }, at) => ({
+export const serveDeleteRecords = defineApi("DeleteRecords", [0, 2], async ({ topics, timeoutMs }, context) => ({
   topics: await Promise.all(
     distinctPartitions(
       topics,
@@ -15,11 +23,11 @@ export const serveDeleteRecords = serves("DeleteRecords", [0, 2], async ({ topic
       name: topic.name,
       partitions: await Promise.all(
         partitions.map(async ({ partitionIndex, offset }) => {
-          const found = findPartition(at, topic, partitionIndex)
+          const found = findPartition(context, topic, partitionIndex)
           const result =
-            typeof found === "string" ? found : await deleteBelow(at, found, offset, performance.now() + timeoutMs)
+            typeof found === "string" ? found : await deleteBelow(context, found, offset, performance.now() + timeoutMs)
           return typeof result === "string"
-            ? { partitionIndex, lowWatermark: -1, errorCode: code(result) }
+            ? { partitionIndex, lowWatermark: -1, errorCode: toErrorCode(result) }
             : { partitionIndex, lowWatermark: result }
         }),
       ),
@@ -29,23 +37,23 @@ export const serveDeleteRecords = serves("DeleteRecords", [0, 2], async ({ topic
 
 /** The response waits until all live replicas have deleted the records (DelayedDeleteRecords). */
 async function deleteBelow(
-  at: Arrived,
+  context: BrokerRequestContext,
   { topic, partition, replica }: FoundPartition,
   asked: number,
   deadline: number,
-): Promise<number | AnyError> {
-  const { driver, store, clock } = at.server
+): Promise<number | ServedErrorName> {
+  const { driver, store, clock } = context.server
   if (isInternal(topic.name)) return "INVALID_TOPIC_EXCEPTION"
-  const end = findDeletionEnd(replica, at.server.plan.settings.ofTopic(topic.name, "cleanup.policy"), asked)
+  const end = findDeletionEnd(replica, context.server.plan.settings.ofTopic(topic.name, "cleanup.policy"), asked)
   if (typeof end === "string") return end
-  const live = (): Replica[] => liveBrokers(at).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
+  const live = (): Replica[] => liveBrokers(context).flatMap(({ nodeId }) => driver.replica(nodeId, partition) ?? [])
   for (const one of live()) rememberTimes(store, one, Math.min(end, one.highWatermark))
-  driver.logs.deleteBelow({ broker: at.broker, partition }, end)
+  driver.logs.deleteBelow({ broker: context.broker, partition }, end)
   store.noteGarbage()
   for (let wait = 0; ; wait = 50) {
-    const low = lowWatermark(driver.replica(at.broker, partition), live())
+    const low = lowWatermark(driver.replica(context.broker, partition), live())
     if (typeof low === "string" || low >= end) return low
-    if (performance.now() >= deadline || !at.isOpen()) return "REQUEST_TIMED_OUT"
+    if (performance.now() >= deadline || !context.isOpen()) return "REQUEST_TIMED_OUT"
     await clock.sleep(wait)
   }
 }

@@ -1,26 +1,35 @@
 import { withoutTopic } from "../../model/kraft/controller/topics.ts"
 import { groupBy } from "../../support/collections.ts"
 import { uuid } from "../../wire/kafka/fields.ts"
-import { type AnswerOf, type Arrived, errorFields, forwarded, serves, type TopicReference } from "../api.ts"
-import { type Topic, topicsAt } from "../topic-index.ts"
-import type { Refused } from "../topics.ts"
+import {
+  type ApiResponse,
+  type BrokerRequestContext,
+  defineApi,
+  errorFields,
+  forwardToController,
+  type TopicReference,
+} from "../api.ts"
+import { type ServedTopic, topicsAt } from "../topic-index.ts"
+import type { ApiError } from "../topics.ts"
 
 type Reference = Required<TopicReference>
-type Result = NonNullable<AnswerOf<"DeleteTopics">["responses"]>[number]
+type Result = NonNullable<ApiResponse<"DeleteTopics">["responses"]>[number]
 
-const namedTwice: Refused = ["INVALID_REQUEST", "the request names the topic twice"]
+const namedTwice: ApiError = ["INVALID_REQUEST", "the request names the topic twice"]
 
-export const serveDeleteTopics = serves("DeleteTopics", [0, 6], ({ topics, topicNames }, at) => {
+export const serveDeleteTopics = defineApi("DeleteTopics", [0, 6], ({ topics, topicNames }, context) => {
   const asked = [...topics, ...topicNames.map((name) => ({ name, topicId: uuid.fallback }))]
-  const disabled = at.version < 3 ? "INVALID_REQUEST" : "TOPIC_DELETION_DISABLED"
-  const overall = forwarded(at, () => (at.server.plan.settings.flag("delete.topic.enable") ? null : disabled))
+  const disabled = context.version < 3 ? "INVALID_REQUEST" : "TOPIC_DELETION_DISABLED"
+  const overall = forwardToController(context, () =>
+    context.server.plan.settings.flag("delete.topic.enable") ? null : disabled,
+  )
   if (overall.errorCode !== 0) return { responses: asked.map((one) => ({ ...one, ...overall })) }
   const isClear = ({ name, topicId }: Reference): boolean => (name === null) !== (topicId === uuid.fallback)
   const refusals: Result[] = asked
     .filter((one) => !isClear(one))
     .map((one) => ({ ...one, ...errorFields(["INVALID_REQUEST", "expected either a name or an id"]) }))
-  const { byName, byUuid } = topicsAt(at.server)
-  const found = new Map<Topic, Refused | null>()
+  const { byName, byUuid } = topicsAt(context.server)
+  const found = new Map<ServedTopic, ApiError | null>()
   for (const [reference, twice] of groupBy(asked.filter(isClear), (one) => `${one.topicId} ${one.name}`).values()) {
     const { name, topicId } = reference
     const topic = name === null ? byUuid.get(topicId) : byName.get(name)
@@ -31,12 +40,12 @@ export const serveDeleteTopics = serves("DeleteTopics", [0, 6], ({ topics, topic
   const results = [...found].map(([topic, refused]) => ({
     name: topic.name,
     topicId: topic.uuid,
-    ...errorFields(refused ?? remove(at, topic)),
+    ...errorFields(refused ?? remove(context, topic)),
   }))
   return { responses: [...refusals, ...results] }
 })
 
-function remove({ server: { driver, plan, store } }: Arrived, { name }: Topic): Refused | null {
+function remove({ server: { driver, plan, store } }: BrokerRequestContext, { name }: ServedTopic): ApiError | null {
   const error = driver.administer(withoutTopic(driver.metadata, name))
   if (error === null) plan.settings.replace("topic", name)
   store.noteGarbage()

@@ -1,11 +1,11 @@
 import type { QuorumMetadata, Sparse } from "../../wire/kafka/messages.ts"
-import { code, forwarded, serves } from "../api.ts"
+import { defineApi, forwardToController, toErrorCode } from "../api.ts"
 import { metadataTopic } from "../topics.ts"
 
 /** The controllers have no ports, so `nodes` names no listeners. A node that is down or behind has no times. */
-export const serveDescribeQuorum = serves("DescribeQuorum", [0, 2], ({ topics }, at) => {
-  const { leader, epoch, highWatermark, voters, observers } = at.server.driver.quorum
-  const overall = forwarded(at, () => (leader === null ? "REQUEST_TIMED_OUT" : null))
+export const serveDescribeQuorum = defineApi("DescribeQuorum", [0, 2], ({ topics }, context) => {
+  const { leader, epoch, highWatermark, voters, observers } = context.server.driver.quorum
+  const overall = forwardToController(context, () => (leader === null ? "REQUEST_TIMED_OUT" : null))
   if (overall.errorCode !== 0) return overall
   const stateOf = ({ id, logEnd, isUp = true }: Reader): Sparse<QuorumMetadata["observers"][number]> => ({
     replicaId: id,
@@ -22,7 +22,7 @@ export const serveDescribeQuorum = serves("DescribeQuorum", [0, 2], ({ topics },
     // A broker and a controller with the same id appear as one node with both roles.
     observers: observers.filter(({ id }) => !voters.some((voter) => voter.id === id)).map(stateOf),
   }
-  const result = isMetadataLog ? quorum : { errorCode: code("UNKNOWN_TOPIC_OR_PARTITION") }
+  const result = isMetadataLog ? quorum : { errorCode: toErrorCode("UNKNOWN_TOPIC_OR_PARTITION") }
   return {
     topics: topics.map(({ topicName, partitions }) => ({
       topicName,

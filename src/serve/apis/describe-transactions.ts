@@ -1,11 +1,16 @@
-import { type AnyError, code, serves } from "../api.ts"
-import { byTopic } from "../consumer-codec.ts"
+import { defineApi, type ServedErrorName, toErrorCode } from "../api.ts"
+import { groupByTopic } from "../consumer-codec.ts"
 import { modelId } from "../server.ts"
 import { identityFields, startTimeOf } from "../transactions.ts"
 
-export const serveDescribeTransactions = serves("DescribeTransactions", [0, 0], (request, { server, broker }) => ({
+export const serveDescribeTransactions = defineApi("DescribeTransactions", [0, 0], (request, { server, broker }) => ({
   transactionStates: request.transactionalIds.map((transactionalId) => {
-    const refuse = (error: AnyError) => ({ transactionalId, errorCode: code(error), producerId: 0n, producerEpoch: 0 })
+    const refuse = (error: ServedErrorName) => ({
+      transactionalId,
+      errorCode: toErrorCode(error),
+      producerId: 0n,
+      producerEpoch: 0,
+    })
     if (transactionalId === "") return refuse("INVALID_REQUEST")
     const coordinator = server.driver.transactionCoordinator(broker)
     const id = modelId(transactionalId)
@@ -17,7 +22,7 @@ export const serveDescribeTransactions = serves("DescribeTransactions", [0, 0], 
       transactionTimeoutMs: server.transactionTimeouts.get(id) ?? 0,
       transactionStartTimeMs: startTimeOf(server, id, known),
       ...identityFields(known),
-      topics: byTopic(known.partitions),
+      topics: groupByTopic(known.partitions),
     }
   }),
 }))

@@ -1,15 +1,15 @@
-import { code, serves } from "../api.ts"
+import { defineApi, toErrorCode } from "../api.ts"
 import { transactionTimer } from "../timers.ts"
-import { askTransaction, identityFields, protocolAt, senderOf } from "../transactions.ts"
+import { callTransactionCoordinator, identityFields, protocolAt, senderOf } from "../transactions.ts"
 
-export const serveEndTxn = serves("EndTxn", [0, 5], async (request, at) => {
+export const serveEndTxn = defineApi("EndTxn", [0, 5], async (request, context) => {
   const sender = senderOf(request)
-  const { error, identity } = await askTransaction(at, {
+  const { error, identity } = await callTransactionCoordinator(context, {
     kind: "EndTxn",
     ...sender,
     result: request.committed ? "commit" : "abort",
-    protocol: protocolAt(at, "EndTxn"),
+    protocol: protocolAt(context, "EndTxn"),
   })
-  if (error === null) at.server.timerStarts.delete(transactionTimer(sender.id))
-  return { errorCode: code(error), ...(identity && identityFields(identity)) }
+  if (error === null) context.server.timerStarts.delete(transactionTimer(sender.id))
+  return { errorCode: toErrorCode(error), ...(identity && identityFields(identity)) }
 })

@@ -4,16 +4,16 @@ import { skipGap } from "../../model/broker/replica/gaps.ts"
 import { serveFollowerFetch } from "../../model/broker/replica/serve-follower.ts"
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { stableEndOf, transactionIndexOf } from "../../model/served/transaction-index.ts"
-import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
+import type { KafkaResponses, Sparse } from "../../wire/kafka/messages.ts"
 import {
-  type AnyError,
-  type Arrived,
-  code,
+  type ApiRequest,
+  type BrokerRequestContext,
+  defineApi,
   type FoundPartition,
-  type RequestOf,
-  seenWith,
-  serves,
-  type Unknown,
+  type ServedErrorName,
+  toErrorCode,
+  type UnknownTopicError,
+  viewAtIsolation,
 } from "../api.ts"
 import { segmentEnd } from "../cleanup/segments.ts"
 import { distinctPartitions, findLog } from "../partition-lists.ts"
@@ -26,9 +26,10 @@ const drainingWaitMs = 20
 const connectionCheckMs = 1000
 
 /** A broker may decline each fetch session, and this one does. It treats each sender as a consumer, and ignores `rackId`. */
-export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
-  if (request.sessionEpoch > 0 || request.sessionEpoch < -1) return { errorCode: code("FETCH_SESSION_ID_NOT_FOUND") }
-  const { clock, longPolls } = at.server
+export const serveFetch = defineApi("Fetch", [4, 18], async (request, context) => {
+  if (request.sessionEpoch > 0 || request.sessionEpoch < -1)
+    return { errorCode: toErrorCode("FETCH_SESSION_ID_NOT_FOUND") }
+  const { clock, longPolls } = context.server
   const topics = distinctPartitions(
     request.topics,
     (topic) => topic.partitions,
@@ -36,8 +37,8 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
   )
   const start = performance.now()
   for (;;) {
-    const read: Reading = {
-      kafka: seenWith(at, request.isolationLevel),
+    const read: FetchProgress = {
+      kafka: viewAtIsolation(context, request.isolationLevel),
       room: Math.min(request.maxBytes, fetchBytesMax),
       bytes: 0,
       endsSegment: false,
@@ -47,14 +48,14 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
       topic,
       topicId,
       partitions: partitions.map((asked) =>
-        readPartition(at, read, findLog(at, { name: topic, topicId }, asked.partition), asked),
+        readPartition(context, read, findLog(context, { name: topic, topicId }, asked.partition), asked),
       ),
     }))
-    const left = start + (at.server.endsLongPolls ? drainingWaitMs : request.maxWaitMs) - performance.now()
+    const left = start + (context.server.endsLongPolls ? drainingWaitMs : request.maxWaitMs) - performance.now()
     const isUrgent =
       read.endsSegment ||
       responses.some(({ partitions }) => partitions.some((one) => one.errorCode || one.divergingEpoch))
-    if (read.bytes >= request.minBytes || isUrgent || left <= 0 || read.partitions.size === 0 || !at.isOpen())
+    if (read.bytes >= request.minBytes || isUrgent || left <= 0 || read.partitions.size === 0 || !context.isOpen())
       return { responses }
     await new Promise<void>((resolve) => {
       const wake = (): void => {
@@ -72,7 +73,7 @@ export const serveFetch = serves("Fetch", [4, 18], async (request, at) => {
 const fetchBytesMax = 55 * 2 ** 20
 
 /** A response while it is put together. */
-interface Reading {
+interface FetchProgress {
   readonly kafka: Kafka
   readonly room: number
   readonly partitions: Set<PartitionName>
@@ -81,17 +82,22 @@ interface Reading {
   endsSegment: boolean
 }
 
-type PartitionAnswer = Sparse<Answers["Fetch"]["responses"][number]["partitions"][number]>
+type PartitionResponse = Sparse<KafkaResponses["Fetch"]["responses"][number]["partitions"][number]>
 
-type Asked = RequestOf<"Fetch">["topics"][number]["partitions"][number]
+type RequestedPartition = ApiRequest<"Fetch">["topics"][number]["partitions"][number]
 
 const noRecords = Buffer.alloc(0)
 
-function readPartition(at: Arrived, read: Reading, found: FoundPartition | Unknown, asked: Asked): PartitionAnswer {
+function readPartition(
+  context: BrokerRequestContext,
+  read: FetchProgress,
+  found: FoundPartition | UnknownTopicError,
+  asked: RequestedPartition,
+): PartitionResponse {
   const partitionIndex = asked.partition
-  const refused = (error: AnyError): PartitionAnswer => ({
+  const refused = (error: ServedErrorName): PartitionResponse => ({
     partitionIndex,
-    errorCode: code(error),
+    errorCode: toErrorCode(error),
     highWatermark: -1,
     records: noRecords,
   })
@@ -104,15 +110,15 @@ function readPartition(at: Arrived, read: Reading, found: FoundPartition | Unkno
   const fetch = {
     partition,
     offset: asked.fetchOffset,
-    takesFollower: at.version >= 11,
+    takesFollower: context.version >= 11,
     leaderEpoch: asked.currentLeaderEpoch < 0 ? replica.leaderEpoch : asked.currentLeaderEpoch,
   }
-  const result = divergence(at, replica, fetch, asked) ?? readBatches(at, read, replica, fetch, asked)
+  const result = checkDivergence(context, replica, fetch, asked) ?? readBatches(context, read, replica, fetch, asked)
   if (typeof result === "string") return refused(result)
   return {
     partitionIndex,
     highWatermark: replica.highWatermark,
-    lastStableOffset: reportedEnd(at.server, replica, stableEndOf(replica)),
+    lastStableOffset: reportedEnd(context.server, replica, stableEndOf(replica)),
     logStartOffset: replica.logStart,
     ...result,
   }
@@ -125,12 +131,12 @@ interface Position {
 }
 
 /** A consumer that names the epoch of its last record gets the same check as a follower (KIP-595). */
-function divergence(
-  { server, broker }: Arrived,
+function checkDivergence(
+  { server, broker }: BrokerRequestContext,
   replica: Replica,
   fetch: Position,
-  { lastFetchedEpoch }: Asked,
-): PartitionAnswer | AnyError | null {
+  { lastFetchedEpoch }: RequestedPartition,
+): PartitionResponse | ServedErrorName | null {
   if (lastFetchedEpoch < 0 || replica.leadership === null) return null
   const result = serveFollowerFetch(server.driver.kraft.kafka.behaviour, replica, broker, {
     kind: "Fetch",
@@ -142,12 +148,12 @@ function divergence(
 }
 
 function readBatches(
-  { server, broker }: Arrived,
-  read: Reading,
+  { server, broker }: BrokerRequestContext,
+  read: FetchProgress,
   replica: Replica,
   fetch: Position,
-  asked: Asked,
-): PartitionAnswer | AnyError {
+  asked: RequestedPartition,
+): PartitionResponse | ServedErrorName {
   const batches = [] as Buffer[]
   const room = Math.min(read.room, read.bytes + asked.partitionMaxBytes)
   fetch.offset = skipGap(replica, fetch.offset)

@@ -1,22 +1,33 @@
-import { type AnswerOf, type AnyError, type Arrived, code, liveBrokers, serves } from "../api.ts"
+import {
+  type ApiResponse,
+  type BrokerRequestContext,
+  defineApi,
+  liveBrokers,
+  type ServedErrorName,
+  toErrorCode,
+} from "../api.ts"
 import { coordinatorLogs, ensureInternalTopic } from "../automatic-topics.ts"
 
 /** All keys of a type have the same coordinator. */
-export const serveFindCoordinator = serves("FindCoordinator", [0, 6], ({ keyType, coordinatorKeys }, at) => {
-  const found = coordinatorOf(at, keyType)
+export const serveFindCoordinator = defineApi("FindCoordinator", [0, 6], ({ keyType, coordinatorKeys }, context) => {
+  const found = findCoordinator(context, keyType)
   return { ...found, coordinators: coordinatorKeys.map((key) => ({ key, ...found })) }
 })
 
-const none = (error: AnyError): AnswerOf<"FindCoordinator"> => ({ errorCode: code(error), nodeId: -1, port: -1 })
+const none = (error: ServedErrorName): ApiResponse<"FindCoordinator"> => ({
+  errorCode: toErrorCode(error),
+  nodeId: -1,
+  port: -1,
+})
 
 /** The request that creates the topic already finds the coordinator. That saves each test a client's retry backoff. */
-function coordinatorOf(at: Arrived, keyType: number): AnswerOf<"FindCoordinator"> {
-  const { server, broker } = at
+function findCoordinator(context: BrokerRequestContext, keyType: number): ApiResponse<"FindCoordinator"> {
+  const { server, broker } = context
   const kind = (["groups", "transactions"] as const)[keyType]
   // Kafka 3.9 knows the key type of share groups, and has no coordinator for it.
-  const isReserved = keyType === 2 && at.version >= 6 && server.plan.settings.release < 400
+  const isReserved = keyType === 2 && context.version >= 6 && server.plan.settings.release < 400
   if (kind === undefined) return none(isReserved ? "COORDINATOR_NOT_AVAILABLE" : "INVALID_REQUEST")
   if (server.driver.reachesController(broker)) ensureInternalTopic(server, kind)
   const leader = server.driver.metadataAt(broker).partitions[coordinatorLogs[kind]]?.leader
-  return liveBrokers(at).find(({ nodeId }) => nodeId === leader) ?? none("COORDINATOR_NOT_AVAILABLE")
+  return liveBrokers(context).find(({ nodeId }) => nodeId === leader) ?? none("COORDINATOR_NOT_AVAILABLE")
 }

@@ -1,8 +1,13 @@
-import { code, serves } from "../api.ts"
-import { askGroup } from "../groups.ts"
+import { defineApi, toErrorCode } from "../api.ts"
+import { callGroupCoordinator } from "../groups.ts"
 
-export const serveHeartbeat = serves("Heartbeat", [0, 4], async (request, at) => {
+export const serveHeartbeat = defineApi("Heartbeat", [0, 4], async (request, context) => {
   const { groupId, memberId, groupInstanceId: instanceId, generationId: generation } = request
-  const { error } = await askGroup(at, groupId, { kind: "Heartbeat", memberId, instanceId, generation })
-  return { errorCode: code(error) }
+  const { error } = await callGroupCoordinator(context, groupId, {
+    kind: "Heartbeat",
+    memberId,
+    instanceId,
+    generation,
+  })
+  return { errorCode: toErrorCode(error) }
 })

@@ -1,6 +1,6 @@
 import type { Api } from "../../wire/kafka/messages.ts"
 import type { ServedApi } from "../api.ts"
-import { releaseOf, versionsIn } from "../releases.ts"
+import { createVersionFilter, releaseOf } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
 import { serveAddOffsetsToTxn } from "./add-offsets-to-txn.ts"
 import { serveAddPartitionsToTxn } from "./add-partitions-to-txn.ts"
@@ -96,7 +96,7 @@ const all = [
 /** The APIs of a cluster, with the versions of its release. */
 export function offeredApis(plan: Pick<ServerPlan, "rules" | "version">): ReadonlyMap<Api, ServedApi> {
   const offered = new Map<Api, ServedApi>()
-  const versionsOf = versionsIn(plan)
+  const versionsOf = createVersionFilter(plan)
   for (const served of [...all, ...(releaseOf(plan) < 400 ? previewApis : []), serveApiVersions(offered)]) {
     const versions = versionsOf(served)
     if (versions[0] <= versions[1]) offered.set(served.api, { ...served, versions })

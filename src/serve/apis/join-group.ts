@@ -1,24 +1,24 @@
 import { randomUUID } from "node:crypto"
-import { code, serves } from "../api.ts"
-import { opaque, opaqueBytes } from "../consumer-codec.ts"
-import { askGroup, groupAtBroker, newConsumerId } from "../groups.ts"
+import { defineApi, toErrorCode } from "../api.ts"
+import { fromOpaqueText, toOpaqueText } from "../consumer-codec.ts"
+import { callGroupCoordinator, groupAtBroker, newConsumerId } from "../groups.ts"
 
-export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) => {
+export const serveJoinGroup = defineApi("JoinGroup", [0, 9], async (request, context) => {
   const { groupId, memberId, groupInstanceId: instanceId, protocolType, sessionTimeoutMs: sessionMs } = request
-  const { version: apiVersion, clientId, clientHost } = at
-  const protocols = request.protocols.map(({ name, metadata }) => ({ name, metadata: opaque(metadata) }))
+  const { version: apiVersion, clientId, clientHost } = context
+  const protocols = request.protocols.map(({ name, metadata }) => ({ name, metadata: toOpaqueText(metadata) }))
   const profile = {
     clientId,
     clientHost,
     sessionMs,
     rebalanceMs: apiVersion === 0 ? sessionMs : request.rebalanceTimeoutMs,
   }
-  const before = groupAtBroker(at, groupId)
+  const before = groupAtBroker(context, groupId)
   const isMixed = before?.type === "consumer" && before.members.length > 0
   const ownId = memberId || (isMixed ? newConsumerId() : `${(instanceId ?? clientId).slice(0, 1000)}-${randomUUID()}`)
   const input = { kind: "JoinGroup", apiVersion, memberId, instanceId, protocolType, protocols, profile } as const
-  const asked = askGroup(at, groupId, input, { newMemberId: ownId })
-  const group = groupAtBroker(at, groupId)
+  const asked = callGroupCoordinator(context, groupId, input, { newMemberId: ownId })
+  const group = groupAtBroker(context, groupId)
   const { error, generation = -1, leader, members = [], ...rest } = await asked
 
   /** Kafka names the member in some errors only. */
@@ -31,7 +31,7 @@ export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) =>
     return error === "UNKNOWN_MEMBER_ID" ? "" : ownId
   }
   if (error !== "NONE")
-    return { errorCode: code(error), memberId: refusedId(), protocolName: apiVersion < 7 ? "" : null }
+    return { errorCode: toErrorCode(error), memberId: refusedId(), protocolName: apiVersion < 7 ? "" : null }
   return {
     ...rest,
     generationId: generation,
@@ -40,7 +40,7 @@ export const serveJoinGroup = serves("JoinGroup", [0, 9], async (request, at) =>
     members: members.map((one) => ({
       memberId: one.memberId,
       groupInstanceId: one.instanceId,
-      metadata: opaqueBytes(one.metadata),
+      metadata: fromOpaqueText(one.metadata),
     })),
   }
 })

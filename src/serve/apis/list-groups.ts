@@ -1,14 +1,16 @@
 import { groupState } from "../../model/groups/coordinator/group.ts"
-import { serves } from "../api.ts"
+import { defineApi } from "../api.ts"
 import { hasOldCoordinator } from "../groups.ts"
 
-export const serveListGroups = serves("ListGroups", [0, 5], ({ statesFilter, typesFilter }, at) => {
-  const states = hasOldCoordinator(at) ? statesFilter : statesFilter.map((state) => state.trim())
-  const groups = [...(at.server.driver.groups.at(at.broker)?.groups ?? [])].flatMap(([groupId, { group }]) => {
-    if (group === null || !passes(states, groupState(group)) || !passes(typesFilter, group.type)) return []
-    const protocolType = group.type === "classic" ? (group.protocolType ?? "") : "consumer"
-    return { groupId, protocolType, groupState: groupState(group), groupType: group.type }
-  })
+export const serveListGroups = defineApi("ListGroups", [0, 5], ({ statesFilter, typesFilter }, context) => {
+  const states = hasOldCoordinator(context) ? statesFilter : statesFilter.map((state) => state.trim())
+  const groups = [...(context.server.driver.groups.at(context.broker)?.groups ?? [])].flatMap(
+    ([groupId, { group }]) => {
+      if (group === null || !passes(states, groupState(group)) || !passes(typesFilter, group.type)) return []
+      const protocolType = group.type === "classic" ? (group.protocolType ?? "") : "consumer"
+      return { groupId, protocolType, groupState: groupState(group), groupType: group.type }
+    },
+  )
   return { groups }
 })
 

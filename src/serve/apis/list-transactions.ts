@@ -1,4 +1,4 @@
-import { code, serves } from "../api.ts"
+import { defineApi, toErrorCode } from "../api.ts"
 import { compilePattern } from "../patterns.ts"
 import { modelId } from "../server.ts"
 import { startTimeOf } from "../transactions.ts"
@@ -6,10 +6,10 @@ import { startTimeOf } from "../transactions.ts"
 const stateName = /^(Empty|Ongoing|(Prepare|Complete)(Commit|Abort)|PrepareEpochFence|Dead)$/
 
 /** A broker lists only the ids that it coordinates. An empty filter lets all pass. */
-export const serveListTransactions = serves("ListTransactions", [0, 2], (request, { server, broker }) => {
+export const serveListTransactions = defineApi("ListTransactions", [0, 2], (request, { server, broker }) => {
   const { durationFilter, transactionalIdPattern } = request
   const pattern = transactionalIdPattern ? compilePattern(transactionalIdPattern) : undefined
-  if (pattern === null) return { errorCode: code("INVALID_REGULAR_EXPRESSION") }
+  if (pattern === null) return { errorCode: toErrorCode("INVALID_REGULAR_EXPRESSION") }
   const states = new Set(request.stateFilters)
   const producerIds = new Set(request.producerIdFilters)
   return {

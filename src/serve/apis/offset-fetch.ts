@@ -1,46 +1,53 @@
 import type { GroupResponse } from "../../model/groups/coordinator/requests.ts"
 import type { ServedOffsetCommit } from "../../model/served/group-shard.ts"
-import { type AnswerOf, type Arrived, code, type RequestOf, serves, type TopicReference } from "../api.ts"
-import { askGroup, assignmentOf } from "../groups.ts"
+import {
+  type ApiRequest,
+  type ApiResponse,
+  type BrokerRequestContext,
+  defineApi,
+  type TopicReference,
+  toErrorCode,
+} from "../api.ts"
+import { callGroupCoordinator, toWireAssignment } from "../groups.ts"
 import { topicsToFetch } from "../offset-topics.ts"
 
 /** Version 0 read from ZooKeeper. */
-export const serveOffsetFetch = serves("OffsetFetch", [0, 10], async (request, at) =>
-  at.version < 8
-    ? offsetsOf(at, { ...request, memberId: null, memberEpoch: -1 }, request.requireStable)
-    : { groups: await Promise.all(request.groups.map((group) => offsetsOf(at, group, request.requireStable))) },
+export const serveOffsetFetch = defineApi("OffsetFetch", [0, 10], async (request, context) =>
+  context.version < 8
+    ? fetchOffsets(context, { ...request, memberId: null, memberEpoch: -1 }, request.requireStable)
+    : { groups: await Promise.all(request.groups.map((group) => fetchOffsets(context, group, request.requireStable))) },
 )
 
-interface Asked extends Omit<RequestOf<"OffsetFetch">["groups"][number], "topics"> {
+interface RequestedGroup extends Omit<ApiRequest<"OffsetFetch">["groups"][number], "topics"> {
   /** Null asks for all. */
   readonly topics:
     | readonly (TopicReference & { readonly name: string; readonly partitionIndexes: readonly number[] })[]
     | null
 }
 
-async function offsetsOf(
-  at: Arrived,
-  { groupId, memberId, memberEpoch: epoch, topics }: Asked,
+async function fetchOffsets(
+  context: BrokerRequestContext,
+  { groupId, memberId, memberEpoch: epoch, topics }: RequestedGroup,
   requireStable: boolean,
-): Promise<NonNullable<AnswerOf<"OffsetFetch">["groups"]>[number]> {
+): Promise<NonNullable<ApiResponse<"OffsetFetch">["groups"]>[number]> {
   const asked = topicsToFetch(
-    at,
-    (topics ?? committedTopics(at, groupId)).map((topic) => ({
+    context,
+    (topics ?? committedTopics(context, groupId)).map((topic) => ({
       ...topic,
       partitions: topic.partitionIndexes.map((partitionIndex) => ({ partitionIndex })),
     })),
-    at.version >= 10,
+    context.version >= 10,
   )
   const member = memberId === null && epoch < 0 ? null : { memberId: memberId ?? "", epoch }
   const partitions = asked.flatMap(({ entries }) =>
     entries.flatMap(({ found }) => (typeof found === "string" ? [] : found.partition)),
   )
   const { error, offsets, unstable }: GroupResponse<ServedOffsetCommit> =
-    at.version === 0
+    context.version === 0
       ? { error: "UNSUPPORTED_VERSION" }
-      : await askGroup(at, groupId, { kind: "OffsetFetch", member, partitions, requireStable })
+      : await callGroupCoordinator(context, groupId, { kind: "OffsetFetch", member, partitions, requireStable })
   // Older versions have an error only for each partition.
-  if (error !== "NONE" && at.version > 1) return { groupId, errorCode: code(error) }
+  if (error !== "NONE" && context.version > 1) return { groupId, errorCode: toErrorCode(error) }
   const withheld = new Set(unstable)
   return {
     groupId,
@@ -50,16 +57,16 @@ async function offsetsOf(
         const name = typeof found === "string" ? "" : found.partition
         const { offset = -1n, leaderEpoch = -1, metadata = "" } = offsets?.[name] ?? {}
         const topicError = found === "UNKNOWN_TOPIC_ID" ? found : error
-        const errorCode = code(withheld.has(name) ? "UNSTABLE_OFFSET_COMMIT" : topicError)
+        const errorCode = toErrorCode(withheld.has(name) ? "UNSTABLE_OFFSET_COMMIT" : topicError)
         return { partitionIndex, committedOffset: offset, committedLeaderEpoch: leaderEpoch, metadata, errorCode }
       }),
     })),
   }
 }
 
-function committedTopics(at: Arrived, groupId: string): NonNullable<Asked["topics"]> {
-  const { offsets = {} } = at.server.driver.groups.at(at.broker)?.groups.get(groupId) ?? {}
-  return assignmentOf(at, Object.keys(offsets)).topicPartitions.map(({ topicName, topicId, partitions }) => ({
+function committedTopics(context: BrokerRequestContext, groupId: string): NonNullable<RequestedGroup["topics"]> {
+  const { offsets = {} } = context.server.driver.groups.at(context.broker)?.groups.get(groupId) ?? {}
+  return toWireAssignment(context, Object.keys(offsets)).topicPartitions.map(({ topicName, topicId, partitions }) => ({
     name: topicName,
     topicId,
     partitionIndexes: partitions,

@@ -2,26 +2,34 @@ import type { PartitionName } from "../../model/broker/ids.ts"
 import { findRequestError } from "../../model/broker/replica/serve-follower.ts"
 import type { TxnLogRecord } from "../../model/transactions/entries.ts"
 import { upTo } from "../../model/up-to.ts"
-import type { Answers, Sparse } from "../../wire/kafka/messages.ts"
+import type { KafkaResponses, Sparse } from "../../wire/kafka/messages.ts"
 import {
-  type Demands,
+  type BatchConstraints,
+  type BatchRejection,
   firstKind,
   inspectBatch,
-  onlyBatch,
-  type Produced,
-  type Rejection,
+  type ProducedBatch,
+  readSingleBatch,
   withTime,
 } from "../../wire/kafka/records/produced.ts"
-import { type AnyError, type Arrived, code, type FoundPartition, type RequestOf, serves, type Unknown } from "../api.ts"
+import {
+  type ApiRequest,
+  type BrokerRequestContext,
+  defineApi,
+  type FoundPartition,
+  type ServedErrorName,
+  toErrorCode,
+  type UnknownTopicError,
+} from "../api.ts"
 import { distinctPartitions, findLog } from "../partition-lists.ts"
 import { timeOfBatch } from "../record-times.ts"
-import { modelId, type Server } from "../server.ts"
+import { type ClusterServer, modelId } from "../server.ts"
 import { isInternal } from "../topics.ts"
 import { writeInTransaction } from "../transactions.ts"
 
 /** A batch of a transaction always waits for all in-sync replicas, whatever `acks` says. */
-export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
-  const refusal = refusalOfAll(request)
+export const serveProduce = defineApi("Produce", [3, 13], async (request, context) => {
+  const refusal = validateRequest(request)
   const topics = distinctPartitions(
     request.topicData,
     (topic) => topic.partitionData,
@@ -29,7 +37,7 @@ export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
   )
   const writes = topics.map(([topic, partitions]) =>
     partitions.map(({ index, records }) =>
-      refusal ? refused(index, refusal) : write(at, request, findLog(at, topic, index), index, records),
+      refusal ? refused(index, refusal) : write(context, request, findLog(context, topic, index), index, records),
     ),
   )
   const responses = []
@@ -39,12 +47,16 @@ export const serveProduce = serves("Produce", [3, 13], async (request, at) => {
   return responses.some((one) => one.partitionResponses.some(({ errorCode }) => errorCode)) ? "close" : "silence"
 })
 
-type Produce = RequestOf<"Produce">
-type PartitionAnswer = Sparse<Answers["Produce"]["responses"][number]["partitionResponses"][number]>
+type Produce = ApiRequest<"Produce">
+type PartitionResponse = Sparse<KafkaResponses["Produce"]["responses"][number]["partitionResponses"][number]>
 
-const refused = (index: number, error: AnyError): PartitionAnswer => ({ index, errorCode: code(error), baseOffset: -1 })
+const refused = (index: number, error: ServedErrorName): PartitionResponse => ({
+  index,
+  errorCode: toErrorCode(error),
+  baseOffset: -1,
+})
 
-function refusalOfAll({ topicData, transactionalId }: Produce): AnyError | null {
+function validateRequest({ topicData, transactionalId }: Produce): ServedErrorName | null {
   for (const { partitionData } of topicData)
     for (const { records } of partitionData) {
       const kind = records && firstKind(records)
@@ -54,13 +66,13 @@ function refusalOfAll({ topicData, transactionalId }: Produce): AnyError | null 
   return null
 }
 
-interface Failure extends Omit<Rejection, "error"> {
-  readonly error: AnyError
+interface Failure extends Omit<BatchRejection, "error"> {
+  readonly error: ServedErrorName
   readonly isUnverified?: boolean | undefined
 }
 
 /** With these errors, Kafka does not look up the start of the log (ReplicaManager.appendToLocalLog). */
-const withoutLogStart: readonly AnyError[] = [
+const withoutLogStart: readonly ServedErrorName[] = [
   "INVALID_REQUIRED_ACKS",
   "INVALID_TOPIC_EXCEPTION",
   "NOT_LEADER",
@@ -70,26 +82,26 @@ const withoutLogStart: readonly AnyError[] = [
 ]
 
 async function write(
-  at: Arrived,
+  context: BrokerRequestContext,
   request: Produce,
-  found: FoundPartition | Unknown,
+  found: FoundPartition | UnknownTopicError,
   index: number,
   bytes: Buffer | null,
-): Promise<PartitionAnswer> {
+): Promise<PartitionResponse> {
   if (typeof found === "string") return refused(index, found)
-  const batch = bytes === null ? "INVALID_RECORD" : onlyBatch(bytes, at.version >= 7)
+  const batch = bytes === null ? "INVALID_RECORD" : readSingleBatch(bytes, context.version >= 7)
   if (typeof batch === "string") return refused(index, batch)
   const { topic, replica, partition } = found
   if (replica === null) return refused(index, "NOT_LEADER")
-  const { store, clock } = at.server
-  const demands = demandsOf(at.server, topic.name)
-  const value = stored(at.server, request, found, batch, demands)
+  const { store, clock } = context.server
+  const constraints = readConstraints(context.server, topic.name)
+  const value = storeBatch(context.server, request, found, batch, constraints)
   const isInTransaction = batch.kind === "transactional" && batch.producer.id >= 0 && !isInternal(topic.name)
   const end = replica.log.length
-  const appended = (isInTransaction ? appendInTransaction : appendPlain)(at, request, partition, batch, value)
+  const appended = (isInTransaction ? appendInTransaction : appendPlain)(context, request, partition, batch, value)
   const result = await clock.within<number | Failure>(request.timeoutMs, appended, { error: "REQUEST_TIMED_OUT" })
   if (typeof result === "number") {
-    const hasTime = demands.times === null || result < end
+    const hasTime = constraints.times === null || result < end
     const logAppendTimeMs = hasTime ? timeOfBatch(store, replica, batch.producer.id, result) : -1
     return { index, baseOffset: result, logAppendTimeMs, logStartOffset: replica.logStart }
   }
@@ -98,7 +110,7 @@ async function write(
   return { ...refused(index, error), logStartOffset, recordErrors }
 }
 
-function demandsOf(server: Server, topic: string): Demands {
+function readConstraints(server: ClusterServer, topic: string): BatchConstraints {
   const setting = (name: string): string => server.plan.settings.ofTopic(topic, name)
   // In Kafka 3, an older setting applies to a direction without a limit.
   function limit(name: string): number {
@@ -117,16 +129,16 @@ function demandsOf(server: Server, topic: string): Demands {
 }
 
 /** Checks and stores the bytes, which the model does not have. Returns the number of the batch. */
-function stored(
-  server: Server,
+function storeBatch(
+  server: ClusterServer,
   { acks }: Produce,
   { topic, replica }: FoundPartition,
-  batch: Produced,
-  demands: Demands,
+  batch: ProducedBatch,
+  constraints: BatchConstraints,
 ): number | Failure {
   if (Math.abs(acks) > 1) return { error: "INVALID_REQUIRED_ACKS" }
   const error = isInternal(topic.name) ? "INVALID_TOPIC_EXCEPTION" : findRequestError(replica, null)
-  const checked = error ? ({ error } as const) : inspectBatch(batch, demands)
+  const checked = error ? ({ error } as const) : inspectBatch(batch, constraints)
   if ("error" in checked) return checked
   if (!server.store.hasRoom(checked.bytes, batch.count)) {
     server.warn(
@@ -134,16 +146,16 @@ function stored(
     )
     return { error: "KAFKA_STORAGE_ERROR" }
   }
-  const time = demands.times ? checked.maxTimestamp : Date.now()
-  return server.store.add(withTime(checked.bytes, time, demands.times ? "create" : "append"), batch.count, time)
+  const time = constraints.times ? checked.maxTimestamp : Date.now()
+  return server.store.add(withTime(checked.bytes, time, constraints.times ? "create" : "append"), batch.count, time)
 }
 
 /** Hands a batch to the model, and returns its first offset. Each of its records has the number of the batch as its value. */
 type Append = (
-  at: Arrived,
+  context: BrokerRequestContext,
   request: Produce,
   partition: PartitionName,
-  batch: Produced,
+  batch: ProducedBatch,
   value: number | Failure,
 ) => Promise<number | Failure>
 
@@ -162,7 +174,7 @@ const appendPlain: Append = async ({ server, broker }, { acks }, partition, { pr
 }
 
 /** An invalid batch is verified too, and with KIP-890 that adds its partition to the transaction. */
-const appendInTransaction: Append = async (at, { transactionalId }, partition, { producer, count }, value) => {
+const appendInTransaction: Append = async (context, { transactionalId }, partition, { producer, count }, value) => {
   const isInvalid = typeof value !== "number"
   const producerId = Number(producer.id)
   const record = (delta: number): TxnLogRecord => ({
@@ -177,7 +189,7 @@ const appendInTransaction: Append = async (at, { transactionalId }, partition, {
     error,
     isUnverified,
     lastOffset = -1,
-  } = await writeInTransaction(at, "Produce", {
+  } = await writeInTransaction(context, "Produce", {
     producer: 0,
     id: modelId(transactionalId ?? ""),
     partition,

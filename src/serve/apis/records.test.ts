@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
 import { served } from "../../../test/served.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
-import type { Requests } from "../../wire/kafka/messages.ts"
-import { type Batch, type NewRecord, newBatch } from "../../wire/kafka/records/batch.ts"
+import type { KafkaRequests } from "../../wire/kafka/messages.ts"
+import { type NewWireRecord, newBatch, type WireBatch } from "../../wire/kafka/records/batch.ts"
 import { readRecords, writeBatches } from "../../wire/kafka/records.ts"
 
 /* The expected responses are those of Kafka 4.4.0. */
@@ -14,11 +14,11 @@ const producer = { id: 9n, epoch: 0, sequence: 0 }
 async function log(settings: Record<string, string> = {}) {
   const { call } = await served({ brokers: 1, topics: { orders: { partitions: 1, settings } } })
   return {
-    async produce(records: NewRecord[], fields: Partial<Batch> = {}) {
+    async produce(records: NewWireRecord[], fields: Partial<WireBatch> = {}) {
       const topicData = [{ name, partitionData: [{ records: writeBatches([newBatch(records, fields)]) }] }]
       return (await call(1, "Produce", { acks: 1, timeoutMs: 60_000, topicData }))?.responses[0]?.partitionResponses[0]
     },
-    fetch: async (topic: NonNullable<Requests["Fetch"]["topics"]>[number]) =>
+    fetch: async (topic: NonNullable<KafkaRequests["Fetch"]["topics"]>[number]) =>
       (await call(1, "Fetch", { topics: [{ topic: name, ...topic }] }))?.responses[0]?.partitions[0],
     offsets: async (times: number[], version = 11) =>
       (

@@ -1,8 +1,8 @@
-import { code, serves } from "../api.ts"
-import { opaque, opaqueBytes } from "../consumer-codec.ts"
-import { askGroup } from "../groups.ts"
+import { defineApi, toErrorCode } from "../api.ts"
+import { fromOpaqueText, toOpaqueText } from "../consumer-codec.ts"
+import { callGroupCoordinator } from "../groups.ts"
 
-export const serveSyncGroup = serves("SyncGroup", [0, 5], async (request, at) => {
+export const serveSyncGroup = defineApi("SyncGroup", [0, 5], async (request, context) => {
   const {
     groupId,
     memberId,
@@ -11,16 +11,16 @@ export const serveSyncGroup = serves("SyncGroup", [0, 5], async (request, at) =>
     protocolType,
     protocolName,
   } = request
-  const assignments = request.assignments.map((one) => ({ ...one, assignment: opaque(one.assignment) }))
-  const { error, assignment } = await askGroup(at, groupId, {
+  const assignments = request.assignments.map((one) => ({ ...one, assignment: toOpaqueText(one.assignment) }))
+  const { error, assignment } = await callGroupCoordinator(context, groupId, {
     kind: "SyncGroup",
     memberId,
     instanceId,
     generation,
     assignments,
-    ...(at.version >= 5 && { protocol: { type: protocolType, name: protocolName } }),
+    ...(context.version >= 5 && { protocol: { type: protocolType, name: protocolName } }),
   })
   return error === "NONE"
-    ? { protocolType, protocolName, assignment: opaqueBytes(assignment) }
-    : { errorCode: code(error) }
+    ? { protocolType, protocolName, assignment: fromOpaqueText(assignment) }
+    : { errorCode: toErrorCode(error) }
 })

@@ -1,19 +1,29 @@
 import type { TxnMarker } from "../../model/transactions/entries.ts"
-import { type AnyError, type Arrived, code, findPartition, type RequestOf, serves } from "../api.ts"
+import {
+  type ApiRequest,
+  type BrokerRequestContext,
+  defineApi,
+  findPartition,
+  type ServedErrorName,
+  toErrorCode,
+} from "../api.ts"
 import { distinctPartitions } from "../partition-lists.ts"
 import { modelId } from "../server.ts"
 
-type Asked = RequestOf<"WriteTxnMarkers">["markers"][number]
+type RequestedMarker = ApiRequest<"WriteTxnMarkers">["markers"][number]
 
 /** The brokers' own markers travel inside the model. This serves an operator who ends a hanging transaction (KIP-664). */
-export const serveWriteTxnMarkers = serves("WriteTxnMarkers", [0, 2], async (request, at) => {
+export const serveWriteTxnMarkers = defineApi("WriteTxnMarkers", [0, 2], async (request, context) => {
   const markers = request.markers.map(async (asked) => {
     const topics = distinctPartitions(asked.topics, (topic) => topic.partitionIndexes, Number).map(
       async ([{ name }, indexes]) => {
-        const errors = await Promise.all(indexes.map((index) => write(at, markerOf(asked), name, index)))
+        const errors = await Promise.all(indexes.map((index) => write(context, toMarker(asked), name, index)))
         return {
           name,
-          partitions: indexes.map((partitionIndex, place) => ({ partitionIndex, errorCode: code(errors[place]) })),
+          partitions: indexes.map((partitionIndex, place) => ({
+            partitionIndex,
+            errorCode: toErrorCode(errors[place]),
+          })),
         }
       },
     )
@@ -22,13 +32,13 @@ export const serveWriteTxnMarkers = serves("WriteTxnMarkers", [0, 2], async (req
   return { markers: (await Promise.all(markers)).filter(({ topics }) => topics.length > 0) }
 })
 
-const markerOf = ({
+const toMarker = ({
   producerId,
   producerEpoch,
   coordinatorEpoch,
   transactionResult,
   transactionVersion,
-}: Asked): TxnMarker => ({
+}: RequestedMarker): TxnMarker => ({
   kind: "marker",
   producerId: Number(producerId),
   producerEpoch,
@@ -37,9 +47,14 @@ const markerOf = ({
   protocol: transactionVersion >= 2 ? "KIP-890" : "KIP-98",
 })
 
-async function write(at: Arrived, marker: TxnMarker, name: string, index: number): Promise<AnyError | null> {
-  const { server, broker } = at
-  const found = findPartition(at, { name }, index)
+async function write(
+  context: BrokerRequestContext,
+  marker: TxnMarker,
+  name: string,
+  index: number,
+): Promise<ServedErrorName | null> {
+  const { server, broker } = context
+  const found = findPartition(context, { name }, index)
   if (typeof found === "string" || found.replica === null) return "UNKNOWN_TOPIC_OR_PARTITION"
   if (!Number.isSafeInteger(marker.producerId) || marker.producerId < 0 || marker.producerEpoch < 0)
     return "INVALID_REQUEST"

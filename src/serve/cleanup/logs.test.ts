@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { served } from "../../../test/served.ts"
 import { isThorough } from "../../../test/thorough.ts"
 import { errorName } from "../../wire/kafka/errors.ts"
-import { type Batch, newBatch } from "../../wire/kafka/records/batch.ts"
+import { newBatch, type WireBatch } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"
 import { fireTimers } from "../timers.ts"
 import type { ClusterOptions } from "../types.ts"
@@ -17,19 +17,20 @@ async function topic(given: Record<string, string | number> = {}, options: Clust
   const set = { "log.cleaner.backoff.ms": 1e9, ...options.set }
   const { cluster, call, server } = await served({ topics: { orders: { settings } }, ...options, set }, [])
   const leader = () => cluster.leaderOf(name, 0)
-  async function write(text: string, fields: Partial<Batch> = {}, time = Date.now()) {
+  async function write(text: string, fields: Partial<WireBatch> = {}, time = Date.now()) {
     const records = text
       .split(" ")
       .map((one, at) => ({ timestamp: time + at, key: one[0] ?? "", value: one.slice(2) || null }))
     const topicData = [{ name, partitionData: [{ records: writeBatches([newBatch(records, fields)]) }] }]
-    const answer = await call(leader(), "Produce", { acks: -1, timeoutMs: 60_000, transactionalId: "t", topicData })
-    const { errorCode, baseOffset } = answer?.responses[0]?.partitionResponses[0] ?? {}
+    const response = await call(leader(), "Produce", { acks: -1, timeoutMs: 60_000, transactionalId: "t", topicData })
+    const { errorCode, baseOffset } = response?.responses[0]?.partitionResponses[0] ?? {}
     return errorCode ? errorName(errorCode) : baseOffset
   }
   async function fetch(fetchOffset = 0, version = 12) {
     const topics = [{ topic: name, partitions: [{ fetchOffset, partitionMaxBytes: 1e6 }] }]
-    const answer = (await call(leader(), "Fetch", { isolationLevel: 1, topics }, version))?.responses[0]?.partitions[0]
-    return { ...answer, batches: readBatches(answer?.records ?? null) }
+    const response = (await call(leader(), "Fetch", { isolationLevel: 1, topics }, version))?.responses[0]
+      ?.partitions[0]
+    return { ...response, batches: readBatches(response?.records ?? null) }
   }
   /** Returns the function that ends the transaction. */
   async function begin(text: string, time?: number) {

@@ -3,31 +3,31 @@ import type { Replica } from "../../model/broker/replica/state.ts"
 import { cleanBatches } from "../../model/compaction/cleaner.ts"
 import { readActiveProducers } from "../../model/served/active-producers.ts"
 import { findCleanableEnd, snapshotProducers } from "../../model/served/compacted-log.ts"
-import { Garbled } from "../../wire/garbled.ts"
+import { DecodeError } from "../../wire/garbled.ts"
 import { rememberProducerTimes, timeOfBatch } from "../record-times.ts"
-import type { Server } from "../server.ts"
-import type { Topic } from "../topic-index.ts"
-import { type Policy, policyOf } from "./policy.ts"
-import { Rewriter } from "./rewriter.ts"
-import { bytesIn, leading, noteCleaned, roll, type Segment, segmentsOf } from "./segments.ts"
+import type { ClusterServer } from "../server.ts"
+import type { ServedTopic } from "../topic-index.ts"
+import { type LogCleanupPolicy, readCleanupPolicy } from "./policy.ts"
+import { BatchRewriter } from "./rewriter.ts"
+import { computeSegments, noteCleaned, roll, type ServedLogSegment, sumBytes, takeWhile } from "./segments.ts"
 
 /** A replica on a running broker, at one moment. Each cleans up without regard to the others. */
 export interface RunningLog {
-  readonly server: Server
+  readonly server: ClusterServer
   readonly broker: BrokerId
   readonly partition: PartitionName
   readonly replica: Replica
-  readonly policy: Policy
-  readonly rewriter: Rewriter
+  readonly policy: LogCleanupPolicy
+  readonly rewriter: BatchRewriter
   readonly now: number
 }
 
-export function* runningLogs(server: Server, { name, partitions }: Topic): Iterable<RunningLog> {
+export function* runningLogs(server: ClusterServer, { name, partitions }: ServedTopic): Iterable<RunningLog> {
   const { driver, plan, store } = server
-  const policy = policyOf(plan.settings, name)
+  const policy = readCleanupPolicy(plan.settings, name)
   const now = Date.now()
   for (const partition of partitions) {
-    const rewriter = new Rewriter(store)
+    const rewriter = new BatchRewriter(store)
     for (const broker of driver.brokers) {
       const replica = driver.replica(broker, partition)
       if (replica && driver.isServing(broker)) yield { server, broker, partition, replica, policy, rewriter, now }
@@ -35,8 +35,8 @@ export function* runningLogs(server: Server, { name, partitions }: Topic): Itera
   }
 }
 
-const segmentsIn = ({ server, replica, policy, now }: RunningLog): readonly Segment[] =>
-  segmentsOf(server.store, replica, policy, now)
+const segmentsIn = ({ server, replica, policy, now }: RunningLog): readonly ServedLogSegment[] =>
+  computeSegments(server.store, replica, policy, now)
 
 /** Waits neither for a roll nor for the dirty ratio. */
 export function cleanUpNow(log: RunningLog): void {
@@ -51,23 +51,23 @@ export function compactIfDirty(log: RunningLog): void {
   const segments = cleanableSegments(log)
   const dirty = segments.filter(({ state }) => state === "dirty")
   const isOverdue = dirty.some(({ firstTime }) => now - firstTime > policy.maxLagMs)
-  if (isOverdue || bytesIn(dirty) > policy.dirtyRatio * bytesIn(segments)) compact(log, segments)
+  if (isOverdue || sumBytes(dirty) > policy.dirtyRatio * sumBytes(segments)) compact(log, segments)
 }
 
 /** LogCleanerManager.cleanableOffsets. */
-function cleanableSegments(log: RunningLog): readonly Segment[] {
+function cleanableSegments(log: RunningLog): readonly ServedLogSegment[] {
   const { server, replica, policy, now } = log
   if (!policy.compacts) return []
   const limit = findCleanableEnd(server.plan.rules.cleaner, replica)
-  const isOldEnough = ({ largestTime }: Segment): boolean =>
+  const isOldEnough = ({ largestTime }: ServedLogSegment): boolean =>
     policy.minLagMs === 0 || now - largestTime >= policy.minLagMs
-  return leading(
+  return takeWhile(
     segmentsIn(log),
     (one) => one.end <= limit && (one.state === "dirty" ? isOldEnough(one) : one.state === "clean"),
   )
 }
 
-function compact(log: RunningLog, segments: readonly Segment[]): void {
+function compact(log: RunningLog, segments: readonly ServedLogSegment[]): void {
   const { server, replica, policy, rewriter, now } = log
   const end = segments.at(-1)?.end
   if (end === undefined) return
@@ -81,7 +81,7 @@ function compact(log: RunningLog, segments: readonly Segment[]): void {
     server.store.noteGarbage()
   } catch (error) {
     // Kafka also goes on with the other partitions.
-    if (!(error instanceof Garbled || error instanceof RangeError)) throw error
+    if (!(error instanceof DecodeError || error instanceof RangeError)) throw error
     server.warn(`${log.partition} cannot be compacted: ${error.message}`)
   }
 }
@@ -91,8 +91,8 @@ export function deleteOldSegments(log: RunningLog): void {
   const { server, replica, policy, now } = log
   if (!policy.deletes) return
   const segments = segmentsIn(log)
-  let rest = bytesIn(segments)
-  const last = leading(segments, ({ end, bytes, largestTime }) => {
+  let rest = sumBytes(segments)
+  const last = takeWhile(segments, ({ end, bytes, largestTime }) => {
     rest -= bytes
     return end <= replica.highWatermark && (rest >= policy.retentionBytes || now - largestTime > policy.retentionMs)
   }).at(-1)

@@ -2,17 +2,17 @@ import { mayExpire } from "../../model/groups/coordinator/deletion.ts"
 import type { GroupMetadata } from "../../model/groups/coordinator/group.ts"
 import { storedIn } from "../../model/transactions/group/offset-store.ts"
 import { consumerCodec } from "../consumer-codec.ts"
-import type { Server } from "../server.ts"
+import type { ClusterServer } from "../server.ts"
 
 /** When a check first found each generation of a group empty. */
-const emptySince = new WeakMap<Server, ReadonlyMap<string, number>>()
+const emptySince = new WeakMap<ClusterServer, ReadonlyMap<string, number>>()
 
 /** The offsets of such a group count from when its last member left, and all others from their commit (KIP-211). */
 const emptyGeneration = (id: string, group: GroupMetadata): string | null =>
   group.type === "classic" && group.state === "Empty" && group.protocolType ? `${group.generation} ${id}` : null
 
 /** Deletes old offsets, and then the empty groups that have none (GroupCoordinatorShard.cleanupGroupMetadata). */
-export function expireOffsets(server: Server, now = Date.now()): void {
+export function expireOffsets(server: ClusterServer, now = Date.now()): void {
   const { brokers, groups } = server.driver
   const before = emptySince.get(server)
   const after = new Map<string, number>()

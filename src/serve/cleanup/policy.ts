@@ -1,7 +1,7 @@
-import type { Settings } from "../settings.ts"
+import type { ServedSettings } from "../settings.ts"
 
 /** What the settings of a topic say about its old records. Infinity stands for no limit. */
-export interface Policy {
+export interface LogCleanupPolicy {
   readonly compacts: boolean
   readonly deletes: boolean
   readonly segmentBytes: number
@@ -17,7 +17,7 @@ export interface Policy {
 /** A delete horizon is the base of its batch's timestamps, so it must stay an exact number. This is over 30,000 years. */
 const horizonMsMax = 2 ** 50
 
-export function policyOf(settings: Settings, topic: string): Policy {
+export function readCleanupPolicy(settings: ServedSettings, topic: string): LogCleanupPolicy {
   const number = (name: string): number => Number(settings.ofTopic(topic, name))
   const limit = (name: string): number => (number(name) < 0 ? Infinity : number(name))
   const policy = settings.ofTopic(topic, "cleanup.policy")

@@ -1,23 +1,23 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
 import type { CleanableBatch } from "../../model/served/compacted-log.ts"
 import { cached } from "../../support/collections.ts"
-import { type Batch, isData, largestTime } from "../../wire/kafka/records/batch.ts"
+import { isData, largestTime, type WireBatch } from "../../wire/kafka/records/batch.ts"
 import { readBatches, writeBatches } from "../../wire/kafka/records.ts"
-import type { Store } from "../store.ts"
+import type { BatchStore } from "../store.ts"
 
 /** Translates between the bytes of one partition and the cleaner's batches. Replicas with the same result share the work and the memory. */
-export class Rewriter {
-  readonly #store: Store
+export class BatchRewriter {
+  readonly #store: BatchStore
   readonly #read = new Map<number, CleanableBatch>()
   readonly #written = new Map<string, number>()
 
-  constructor(store: Store) {
+  constructor(store: BatchStore) {
     this.#store = store
   }
 
   read(replica: Replica, end: number): readonly CleanableBatch[] {
     return Array.from(this.#store.batchesOf(replica, end), ({ value, bytes }) =>
-      cached(this.#read, value, () => outlineOf(decoded(bytes), value)),
+      cached(this.#read, value, () => toCleanerBatch(decodeBatch(bytes), value)),
     )
   }
 
@@ -27,17 +27,17 @@ export class Rewriter {
     const offsets = batch.records.map(({ offset }) => offset)
     const value = cached(this.#written, `${batch.value} ${batch.deleteHorizon} ${offsets}`, () => {
       const { bytes, count } = this.#store.batchAt(replica, Math.max(batch.first, replica.logStart))
-      const left = filtered(decoded(bytes), new Set(offsets), batch.deleteHorizon)
+      const left = filterBatch(decodeBatch(bytes), new Set(offsets), batch.deleteHorizon)
       return this.#store.add(writeBatches([left]), count, left.maxTimestamp)
     })
     return { ...batch, value }
   }
 }
 
-const decoded = (bytes: Buffer): Batch => readBatches(bytes)[0] as Batch
+const decodeBatch = (bytes: Buffer): WireBatch => readBatches(bytes)[0] as WireBatch
 
 /** It has no values, so that a pass does not hold a whole log decompressed. */
-function outlineOf(batch: Batch, value: number): CleanableBatch {
+function toCleanerBatch(batch: WireBatch, value: number): CleanableBatch {
   const { firstOffset, lastOffset, records, producer, kind, deleteHorizon } = batch
   return {
     value,
@@ -57,7 +57,7 @@ function outlineOf(batch: Batch, value: number): CleanableBatch {
 }
 
 /** An empty batch keeps its time, but neither its compression nor its horizon (MemoryRecords.filterTo). */
-function filtered(batch: Batch, offsets: ReadonlySet<number>, deleteHorizon: number | undefined): Batch {
+function filterBatch(batch: WireBatch, offsets: ReadonlySet<number>, deleteHorizon: number | undefined): WireBatch {
   const records = batch.records.filter(({ offset }) => offsets.has(offset))
   return records.length === 0
     ? { ...batch, records, compression: "none", deleteHorizon: undefined }

@@ -1,14 +1,14 @@
-import type { Server } from "../server.ts"
+import type { ClusterServer } from "../server.ts"
 import type { BrokerSetting } from "../settings.ts"
-import type { Timer } from "../timers.ts"
+import type { ServerTimer } from "../timers.ts"
 import { topicsAt } from "../topic-index.ts"
 import { isInternal } from "../topics.ts"
 import { compactIfDirty, deleteOldSegments, expireProducers, type RunningLog, runningLogs } from "./logs.ts"
 import { expireOffsets } from "./offsets.ts"
 
 /** The periodic tasks of the brokers. */
-export function* cleanupTimers(server: Server): Iterable<Timer> {
-  const every = (key: BrokerSetting, fire: () => void): Timer => ({
+export function* cleanupTimers(server: ClusterServer): Iterable<ServerTimer> {
+  const every = (key: BrokerSetting, fire: () => void): ServerTimer => ({
     kind: "cleanup",
     key,
     ms: server.number(key),
@@ -21,7 +21,7 @@ export function* cleanupTimers(server: Server): Iterable<Timer> {
   yield every("offsets.retention.check.interval.ms", () => expireOffsets(server))
 }
 
-function onEachLog(server: Server, task: (log: RunningLog) => void): void {
+function onEachLog(server: ClusterServer, task: (log: RunningLog) => void): void {
   for (const topic of topicsAt(server).byName.values())
     if (!isInternal(topic.name)) for (const log of runningLogs(server, topic)) task(log)
 }

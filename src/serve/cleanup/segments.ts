@@ -1,11 +1,11 @@
 import type { Replica } from "../../model/broker/replica/state.ts"
 import { directoryOf } from "../../model/served/log-cleaner.ts"
 import { cached } from "../../support/collections.ts"
-import type { Store } from "../store.ts"
-import type { Policy } from "./policy.ts"
+import type { BatchStore } from "../store.ts"
+import type { LogCleanupPolicy } from "./policy.ts"
 
 /** Kafka cleans and deletes whole segments. Each begins where the one before it ends. */
-export interface Segment {
+export interface ServedLogSegment {
   state: "active" | "dirty" | "clean"
   end: number
   /** The leader epoch at its last offset, which shows whether it was truncated. */
@@ -15,21 +15,30 @@ export interface Segment {
   largestTime: number
 }
 
-const known = new WeakMap<object, Segment[]>()
+const known = new WeakMap<object, ServedLogSegment[]>()
 
-export const bytesIn = (segments: readonly Segment[]): number => segments.reduce((sum, { bytes }) => sum + bytes, 0)
+export const sumBytes = (segments: readonly ServedLogSegment[]): number =>
+  segments.reduce((sum, { bytes }) => sum + bytes, 0)
 
 /** The segments before the first one that fails a test. */
-export function leading(segments: readonly Segment[], passes: (segment: Segment) => boolean): readonly Segment[] {
+export function takeWhile(
+  segments: readonly ServedLogSegment[],
+  passes: (segment: ServedLogSegment) => boolean,
+): readonly ServedLogSegment[] {
   const count = segments.findIndex((one) => !passes(one))
   return segments.slice(0, count < 0 ? undefined : count)
 }
 
 /** Rolls follow from the sizes and times of the batches (LogSegment.shouldRoll). So they are worked out on demand, and cost a write nothing. */
-export function segmentsOf(store: Store, replica: Replica, policy: Policy, now: number): Segment[] {
+export function computeSegments(
+  store: BatchStore,
+  replica: Replica,
+  policy: LogCleanupPolicy,
+  now: number,
+): ServedLogSegment[] {
   const { log, logStart } = replica
   const undeleted = known.get(directoryOf(replica))?.filter(({ end }) => end > logStart) ?? []
-  const segments = [...leading(undeleted, ({ end, epoch }) => log[end - 1]?.epoch === epoch)]
+  const segments = [...takeWhile(undeleted, ({ end, epoch }) => log[end - 1]?.epoch === epoch)]
   known.set(directoryOf(replica), segments)
   for (const { first, count, epoch, bytes, maxTimestamp } of store.batchesOf(
     replica,
@@ -39,7 +48,14 @@ export function segmentsOf(store: Store, replica: Replica, policy: Policy, now: 
     const last = segments.at(-1)
     const end = first + count
     const time = maxTimestamp < 0 ? now : maxTimestamp
-    const added: Segment = { state: "active", end, epoch, bytes: bytes.length, firstTime: time, largestTime: time }
+    const added: ServedLogSegment = {
+      state: "active",
+      end,
+      epoch,
+      bytes: bytes.length,
+      firstTime: time,
+      largestTime: time,
+    }
     if (last && (last.bytes + added.bytes > policy.segmentBytes || time - last.firstTime > policy.segmentMs))
       roll(segments)
     if (last?.state === "active") extend(last, added)
@@ -53,12 +69,15 @@ export const segmentEnd = (replica: Replica, offset: number): number =>
   known.get(directoryOf(replica))?.find(({ end, state }) => end > offset && state !== "active")?.end ?? Infinity
 
 /** The next batch starts a new segment. */
-export function roll(segments: readonly Segment[]): void {
+export function roll(segments: readonly ServedLogSegment[]): void {
   const last = segments.at(-1)
   if (last?.state === "active") last.state = "dirty"
 }
 
-function extend(segment: Segment, { end, epoch, bytes, largestTime }: Omit<Segment, "state" | "firstTime">): void {
+function extend(
+  segment: ServedLogSegment,
+  { end, epoch, bytes, largestTime }: Omit<ServedLogSegment, "state" | "firstTime">,
+): void {
   Object.assign(segment, {
     end,
     epoch,
@@ -68,9 +87,9 @@ function extend(segment: Segment, { end, epoch, bytes, largestTime }: Omit<Segme
 }
 
 /** A pass merges the segments below `end` by their former sizes (Cleaner.groupSegmentsBySize). */
-export function noteCleaned(store: Store, replica: Replica, policy: Policy, end: number): void {
+export function noteCleaned(store: BatchStore, replica: Replica, policy: LogCleanupPolicy, end: number): void {
   const segments = cached(known, directoryOf(replica), () => [])
-  const merged: Segment[] = []
+  const merged: ServedLogSegment[] = []
   for (const segment of segments.filter((one) => one.end <= end)) {
     const last = merged.at(-1)
     if (last && last.bytes + segment.bytes <= policy.segmentBytes) extend(last, segment)

@@ -1,7 +1,7 @@
 import type { Undo } from "./types.ts"
 
 /** A fault that lasts until it is undone, such as a crashed broker or a network partition. */
-export interface Damage {
+export interface ActiveFault {
   /** The command that causes it, such as `hold 3`. */
   readonly command: string
   readonly kind: "broker" | "controller" | "link" | "follower" | "leader" | "server" | "silence"
@@ -16,14 +16,14 @@ export function cutLink<End>(
   command: string,
   one: End,
   other: End,
-): Damage {
+): ActiveFault {
   driver.setLink(one, other, false)
   return { command, kind: "link", id: [one, other].sort().join(), repair: () => driver.setLink(one, other, true) }
 }
 
 /** The faults that last. Several can break the same thing, which is repaired when the last of them ends. */
 export class ActiveFaults {
-  #all: readonly Damage[] = []
+  #all: readonly ActiveFault[] = []
   readonly #settle: () => void
 
   constructor(settle: () => void) {
@@ -34,19 +34,19 @@ export class ActiveFaults {
     return [...new Set(this.#all.map(({ command }) => command))]
   }
 
-  add(damages: readonly Damage[]): Undo {
-    this.#all = [...this.#all, ...damages]
+  add(faults: readonly ActiveFault[]): Undo {
+    this.#all = [...this.#all, ...faults]
     return () => {
-      this.undo((one) => damages.includes(one))
+      this.undo((one) => faults.includes(one))
     }
   }
 
   /** Ends the chosen faults together, and returns whether there were any. */
-  undo(isChosen: (damage: Damage) => boolean): boolean {
+  undo(isChosen: (fault: ActiveFault) => boolean): boolean {
     const chosen = this.#all.filter(isChosen)
-    for (const damage of chosen) {
-      const others = this.#all.filter((one) => one !== damage)
-      if (!others.some(({ kind, id }) => kind === damage.kind && id === damage.id)) damage.repair()
+    for (const fault of chosen) {
+      const others = this.#all.filter((one) => one !== fault)
+      if (!others.some(({ kind, id }) => kind === fault.kind && id === fault.id)) fault.repair()
       this.#all = others
     }
     if (chosen.length > 0) this.#settle()
@@ -54,7 +54,7 @@ export class ActiveFaults {
   }
 
   /** A process has been restarted in another way than by its undo. */
-  forget(kind: Damage["kind"], id: number): void {
+  forget(kind: ActiveFault["kind"], id: number): void {
     this.#all = this.#all.filter((one) => one.kind !== kind || one.id !== id)
   }
 }

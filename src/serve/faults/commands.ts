@@ -1,8 +1,8 @@
 import { QuorateError } from "../../support/errors.ts"
 import { formatSuggestion, joinTruncated } from "../../support/nearest.ts"
 import { refuse } from "../usage.ts"
-import { type Catch, inject, type Target } from "./target.ts"
-import type { Triggers } from "./triggers.ts"
+import { inject, type ServedFaultTarget, type TriggerRequest } from "./target.ts"
+import type { FaultTriggers } from "./triggers.ts"
 import { moments } from "./types.ts"
 
 /* The faults as text, for the console and the HTTP interface. */
@@ -10,9 +10,13 @@ import { moments } from "./types.ts"
 type Words = readonly string[]
 
 /** Runs `crash 2`, or arms `at Produce 2 appended crash it`. A word with spaces is in double quotes. */
-export function runFaultCommand(target: Target, triggers: Triggers<Catch>, line: string): void {
+export function runFaultCommand(
+  target: ServedFaultTarget,
+  triggers: FaultTriggers<TriggerRequest>,
+  line: string,
+): void {
   const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word)
-  if (commandIn(words) !== "at") {
+  if (parseCommandName(words) !== "at") {
     readFault(target, words)()
     return
   }
@@ -24,7 +28,7 @@ export function runFaultCommand(target: Target, triggers: Triggers<Catch>, line:
   const { host, node } = target
   const command = words.join(" ")
   triggers.arm(
-    { api, count, moment, error: commandIn(rest) === "error" ? rest[1] : undefined },
+    { api, count, moment, error: parseCommandName(rest) === "error" ? rest[1] : undefined },
     (request) => {
       fault(request)
       host.log(`fired on ${node} ${request[node]}: ${command}`)
@@ -35,20 +39,20 @@ export function runFaultCommand(target: Target, triggers: Triggers<Catch>, line:
   )
 }
 
-const commandIn = ([word = ""]: Words): string => word.toLowerCase().replace(/^cut$/, "partition-network")
+const parseCommandName = ([word = ""]: Words): string => word.toLowerCase().replace(/^cut$/, "partition-network")
 
 /** Checks a command now, so that a trigger with a typo is not armed. At a trigger, the result gets the request. */
-function readFault(target: Target, all: Words): (request?: Catch) => void {
-  const command = commandIn(all)
+function readFault(target: ServedFaultTarget, all: Words): (request?: TriggerRequest) => void {
+  const command = parseCommandName(all)
   const words = all.slice(1)
-  if (command === "undo") return () => undo(target.scene, words)
-  const { name, usage } = usageOf(target, command, words)
+  if (command === "undo") return () => undo(target.context, words)
+  const { name, usage } = findUsage(target, command, words)
   const argumentsAt = (it?: number): readonly unknown[] =>
-    words.flatMap((word, at) => target.argumentIn(usage.match(/[A-Z]+/g)?.[at], word, it))
+    words.flatMap((word, at) => target.parseArgument(usage.match(/[A-Z]+/g)?.[at], word, it))
   const [value] = argumentsAt(1)
   if (name === "delay" && !/^\d{1,9}$/.test(`${value}`)) refuse(`expected milliseconds, found ${value}`)
   return (request) => {
-    if (name in target.causes) inject(target, name, argumentsAt(request?.[target.node]))
+    if (name in target.handlers) inject(target, name, argumentsAt(request?.[target.node]))
     else if (request === undefined) refuse(`write: at ${target.apis[0]} ${all.join(" ")}`)
     else if (name === "lose") request.lose()
     else if (name === "delay") request.delay(Number(value))
@@ -56,7 +60,7 @@ function readFault(target: Target, all: Words): (request?: Catch) => void {
   }
 }
 
-function usageOf({ usages }: Target, command: string, words: Words): { name: string; usage: string } {
+function findUsage({ usages }: ServedFaultTarget, command: string, words: Words): { name: string; usage: string } {
   const all = Object.entries(usages).map(([name, [usage]]) => ({ name, usage, first: usage.replace(/ .*/, "") }))
   const isCoordinator = command === "move" && (words[0] === "groups" || words[0] === "transactions")
   const found =
@@ -70,9 +74,9 @@ function usageOf({ usages }: Target, command: string, words: Words): { name: str
     : refuse(`expected ${found.usage}`)
 }
 
-function undo({ active }: Target["scene"], words: Words): void {
+function undo({ active }: ServedFaultTarget["context"], words: Words): void {
   const { commands } = active
-  const wanted = words.length === 0 ? commands.at(-1) : [commandIn(words), ...words.slice(1)].join(" ")
+  const wanted = words.length === 0 ? commands.at(-1) : [parseCommandName(words), ...words.slice(1)].join(" ")
   if (!active.undo(({ command }) => command === wanted))
     refuse(commands.length === 0 ? "no fault is active" : `expected one of ${joinTruncated(commands)}, found ${wanted}`)
 }

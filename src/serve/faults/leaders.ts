@@ -3,23 +3,23 @@ import type { PartitionRegistration } from "../../model/kraft/controller/partiti
 import { withReplicas } from "../../model/kraft/controller/reassign.ts"
 import { withElection } from "../../model/kraft/controller/requested-election.ts"
 import { coordinatorLogs, ensureInternalTopic } from "../automatic-topics.ts"
-import { partitionNamed } from "../contents.ts"
+import { requirePartition } from "../contents.ts"
 import { refuse } from "../usage.ts"
-import type { Scene } from "./scene.ts"
+import type { ClusterFaultContext } from "./scene.ts"
 
 /* Elections that an administrator asks for. `Faults` describes each. */
 
-export const moveLeader = (scene: Scene, topic: string, partition: number, to?: number): undefined =>
-  move(scene, partitionNamed(scene.server, topic, partition), to)
+export const moveLeader = (context: ClusterFaultContext, topic: string, partition: number, to?: number): undefined =>
+  move(context, requirePartition(context.server, topic, partition), to)
 
-export const moveCoordinator = (scene: Scene, of: string, to?: number): undefined =>
-  move(scene, coordinatorLog(scene, of), to)
+export const moveCoordinator = (context: ClusterFaultContext, of: string, to?: number): undefined =>
+  move(context, coordinatorLog(context, of), to)
 
-export const electUnclean = (scene: Scene, topic: string, partition: number): undefined =>
-  elect(scene, partitionNamed(scene.server, topic, partition), "unclean")
+export const electUnclean = (context: ClusterFaultContext, topic: string, partition: number): undefined =>
+  elect(context, requirePartition(context.server, topic, partition), "unclean")
 
 /** The partition whose leader is a coordinator. It is created if no client has needed it yet. */
-export function coordinatorLog({ server }: Scene, of: string): PartitionName {
+export function coordinatorLog({ server }: ClusterFaultContext, of: string): PartitionName {
   if (of !== "groups" && of !== "transactions") refuse(`expected groups or transactions, found ${of}`)
   if (!ensureInternalTopic(server, of))
     refuse(`the cluster has no coordinator of ${of} yet, and cannot create its topic now`)
@@ -27,8 +27,8 @@ export function coordinatorLog({ server }: Scene, of: string): PartitionName {
 }
 
 /** Kafka elects only the first replica on request, so the replicas are reordered before. */
-function move(scene: Scene, partition: PartitionName, wanted: number | undefined): undefined {
-  const { driver } = scene
+function move(context: ClusterFaultContext, partition: PartitionName, wanted: number | undefined): undefined {
+  const { driver } = context
   const { leader, isr, replicas } = driver.metadata.partitions[partition] as PartitionRegistration
   const others = isr.filter((one) => one !== leader)
   const to = wanted ?? others.find((one) => one > Number(leader)) ?? others[0]
@@ -38,10 +38,14 @@ function move(scene: Scene, partition: PartitionName, wanted: number | undefined
   driver.administer(
     withReplicas(driver.kraft.rules, driver.metadata, partition, [to, ...replicas.filter((one) => one !== to)]),
   )
-  elect(scene, partition, "preferred")
+  elect(context, partition, "preferred")
 }
 
-function elect({ driver }: Scene, partition: PartitionName, election: "preferred" | "unclean"): undefined {
+function elect(
+  { driver }: ClusterFaultContext,
+  partition: PartitionName,
+  election: "preferred" | "unclean",
+): undefined {
   const error = driver.administer(withElection(driver.kraft.rules, driver.metadata, partition, election))
   if (error === "REQUEST_TIMED_OUT") refuse("an election needs a majority of the controllers. Restart one")
   if (error !== null) refuse(`the controller rejected an election for ${partition}: ${error}`)

@@ -3,35 +3,40 @@ import { controllerProcess } from "../../model/kraft/names.ts"
 import { controllerName } from "../../model/kraft/quorum/voters.ts"
 import { outsideClient } from "../../model/served/cluster.ts"
 import { refuse } from "../usage.ts"
-import { cutLink, type Damage } from "./active.ts"
-import { controllerOf, idOf, type Scene } from "./scene.ts"
+import { type ActiveFault, cutLink } from "./active.ts"
+import { type ClusterFaultContext, requireNodeId, resolveController } from "./scene.ts"
 import type { LinkEnd } from "./types.ts"
 
 /* Network partitions and paused replication. `Faults` describes each. */
 
-export function cut(scene: Scene, broker: number, from: LinkEnd): Damage {
+export function cut(context: ClusterFaultContext, broker: number, from: LinkEnd): ActiveFault {
   const own = brokerProcess(broker)
-  const other = peerProcess(scene, from)
+  const other = peerProcess(context, from)
   if (own === other) refuse("a broker cannot be partitioned from itself")
-  return cutLink(scene, `partition-network ${broker} ${from}`, own, other)
+  return cutLink(context, `partition-network ${broker} ${from}`, own, other)
 }
 
-function peerProcess(scene: Scene, peer: LinkEnd): Parameters<Scene["driver"]["setLink"]>[0] {
+function peerProcess(
+  context: ClusterFaultContext,
+  peer: LinkEnd,
+): Parameters<ClusterFaultContext["driver"]["setLink"]>[0] {
   if (peer === "controller") return controllerProcess
   if (peer === "clients") return outsideClient
-  return brokerProcess(idOf(scene, "broker", peer))
+  return brokerProcess(requireNodeId(context, "broker", peer))
 }
 
-export function isolateController(scene: Scene, controller?: number): readonly Damage[] {
-  const own = controllerOf(scene, controller)
-  const others = scene.driver.controllers.filter((one) => one !== own)
+export function isolateController(context: ClusterFaultContext, controller?: number): readonly ActiveFault[] {
+  const own = resolveController(context, controller)
+  const others = context.driver.controllers.filter((one) => one !== own)
   if (others.length === 0) refuse("there is no other controller to be isolated from")
-  return others.map((other) => cutLink(scene, `isolate-controller ${own}`, controllerName(own), controllerName(other)))
+  return others.map((other) =>
+    cutLink(context, `isolate-controller ${own}`, controllerName(own), controllerName(other)),
+  )
 }
 
-const holding =
+const defineHold =
   (command: string, role: "follower" | "leader") =>
-  ({ driver }: Scene, broker: number): Damage => {
+  ({ driver }: ClusterFaultContext, broker: number): ActiveFault => {
     driver.setHeld(role, broker, true)
     return {
       command: `${command} ${broker}`,
@@ -41,15 +46,15 @@ const holding =
     }
   }
 
-export const holdBack = holding("hold", "follower")
-export const holdLeader = holding("hold-leader", "leader")
+export const holdBack = defineHold("hold", "follower")
+export const holdLeader = defineHold("hold-leader", "leader")
 
-const isHold = ({ kind }: Damage): boolean => kind === "follower" || kind === "leader"
+const isHold = ({ kind }: ActiveFault): boolean => kind === "follower" || kind === "leader"
 
-export function release({ active }: Scene, broker: number): undefined {
+export function release({ active }: ClusterFaultContext, broker: number): undefined {
   if (!active.undo((one) => isHold(one) && one.id === broker)) refuse(`broker ${broker} is not held back`)
 }
 
-export function heal({ active }: Scene): undefined {
+export function heal({ active }: ClusterFaultContext): undefined {
   active.undo((one) => isHold(one) || one.kind === "link")
 }

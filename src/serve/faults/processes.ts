@@ -1,57 +1,63 @@
 import { fireTimers } from "../timers.ts"
 import { refuse } from "../usage.ts"
-import type { Damage } from "./active.ts"
-import { controllerOf, type Scene } from "./scene.ts"
+import type { ActiveFault } from "./active.ts"
+import { type ClusterFaultContext, resolveController } from "./scene.ts"
 
 /* Faults of the processes of brokers and controllers. `Faults` describes each. */
 
-function halt(scene: Scene, command: string, action: "CrashBroker" | "ShutDownBroker", broker: number): Damage {
-  if (!scene.driver.tryEvent(action, { broker })) refuse(`broker ${broker} is already down`)
-  scene.settle()
-  return { command: `${command} ${broker}`, kind: "broker", id: broker, repair: () => start(scene, broker) }
+function halt(
+  context: ClusterFaultContext,
+  command: string,
+  action: "CrashBroker" | "ShutDownBroker",
+  broker: number,
+): ActiveFault {
+  if (!context.driver.tryEvent(action, { broker })) refuse(`broker ${broker} is already down`)
+  context.settle()
+  return { command: `${command} ${broker}`, kind: "broker", id: broker, repair: () => start(context, broker) }
 }
 
-function start({ driver }: Scene, broker: number): void {
+function start({ driver }: ClusterFaultContext, broker: number): void {
   if (!driver.tryEvent("RestartBroker", { broker })) refuse(`broker ${broker} is still stopping`)
 }
 
-export const crash = (scene: Scene, broker: number): Damage => halt(scene, "crash", "CrashBroker", broker)
+export const crash = (context: ClusterFaultContext, broker: number): ActiveFault =>
+  halt(context, "crash", "CrashBroker", broker)
 
-export function shutDown(scene: Scene, broker: number): Damage {
-  const { server, driver } = scene
+export function shutDown(context: ClusterFaultContext, broker: number): ActiveFault {
+  const { server, driver } = context
   driver.checkpoint(broker)
-  const damage = halt(scene, "stop", driver.isServing(broker) ? "ShutDownBroker" : "CrashBroker", broker)
+  const fault = halt(context, "stop", driver.isServing(broker) ? "ShutDownBroker" : "CrashBroker", broker)
   // It waits until all others know, or are fenced.
-  if (driver.isUp(broker) && fireTimers(server, ({ kind }) => kind === "broker") > 0) scene.settle()
-  return damage
+  if (driver.isUp(broker) && fireTimers(server, ({ kind }) => kind === "broker") > 0) context.settle()
+  return fault
 }
 
-export function restart(scene: Scene, broker: number): undefined {
-  if (scene.driver.isUp(broker)) shutDown(scene, broker)
-  start(scene, broker)
-  scene.active.forget("broker", broker)
+export function restart(context: ClusterFaultContext, broker: number): undefined {
+  if (context.driver.isUp(broker)) shutDown(context, broker)
+  start(context, broker)
+  context.active.forget("broker", broker)
 }
 
-export function loseDisk(scene: Scene, broker: number): undefined {
-  const { server, driver, active } = scene
-  if (driver.isUp(broker)) crash(scene, broker)
+export function loseDisk(context: ClusterFaultContext, broker: number): undefined {
+  const { server, driver, active } = context
+  if (driver.isUp(broker)) crash(context, broker)
   server.store.noteGarbage()
   // A broker without records has nothing to lose.
-  if (!driver.tryEvent("RestartBrokerWithoutDisk", { broker })) start(scene, broker)
+  if (!driver.tryEvent("RestartBrokerWithoutDisk", { broker })) start(context, broker)
   active.forget("broker", broker)
 }
 
-export function crashController(scene: Scene, controller?: number): Damage {
-  const { driver } = scene
-  const voter = controllerOf(scene, controller)
+export function crashController(context: ClusterFaultContext, controller?: number): ActiveFault {
+  const { driver } = context
+  const voter = resolveController(context, controller)
   if (!driver.tryEvent("CrashController", { voter })) refuse(`controller ${voter} is already down`)
   const repair = (): boolean => driver.tryEvent("RestartController", { voter })
   return { command: `crash-controller ${voter}`, kind: "controller", id: voter, repair }
 }
 
-export function restartController(scene: Scene, controller: number): undefined {
-  const voter = controllerOf(scene, controller)
-  if (scene.driver.tryEvent("CrashController", { voter })) scene.settle()
-  scene.driver.tryEvent("RestartController", { voter })
-  scene.active.forget("controller", voter)
+export function restartController(context: ClusterFaultContext, controller: number): undefined {
+  const voter = resolveController(context, controller)
+  if (context.driver.tryEvent("CrashController", { voter })) context.settle()
+  context.driver.tryEvent("RestartController", { voter })
+  context.active.forget("controller", voter)
 }

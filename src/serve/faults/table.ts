@@ -1,19 +1,19 @@
 import { cleanUpNow, runningLogs } from "../cleanup/logs.ts"
-import { topicNamed } from "../contents.ts"
-import type { Caught } from "../exchange.ts"
-import type { Ports } from "../ports.ts"
+import { requireTopic } from "../contents.ts"
+import type { WatchedRequest } from "../exchange.ts"
+import type { BrokerPorts } from "../ports.ts"
 import { refuse } from "../usage.ts"
-import { chosenError } from "./errors.ts"
+import { parseErrorCode } from "./errors.ts"
 import { electUnclean, moveCoordinator, moveLeader } from "./leaders.ts"
 import { cut, heal, holdBack, holdLeader, isolateController, release } from "./network.ts"
 import { crash, crashController, loseDisk, restart, restartController, shutDown } from "./processes.ts"
-import { idOf, type Scene } from "./scene.ts"
-import type { Causes, Target } from "./target.ts"
+import { type ClusterFaultContext, requireNodeId } from "./scene.ts"
+import type { FaultHandlers, ServedFaultTarget } from "./target.ts"
 import { expireBroker, expireMember, expireTransaction } from "./timeouts.ts"
 import { type Faults, moments } from "./types.ts"
 import { clusterUsages } from "./usages.ts"
 
-const causes: Causes<Faults, Scene> = {
+const handlers: FaultHandlers<Faults, ClusterFaultContext> = {
   crash,
   shutDown,
   restart,
@@ -36,28 +36,36 @@ const causes: Causes<Faults, Scene> = {
 }
 
 /** All faults of a cluster. The library's methods, the commands and `chaos` are built on this. */
-export const clusterTarget = (scene: Scene, { watchers, offered }: Ports): Target<Caught> => ({
+export const clusterTarget = (
+  context: ClusterFaultContext,
+  { watchers, offered }: BrokerPorts,
+): ServedFaultTarget<WatchedRequest> => ({
   node: "broker",
-  host: scene.server,
-  scene,
-  causes,
+  host: context.server,
+  context,
+  handlers,
   usages: clusterUsages,
   watchers,
   apis: [...new Set(["Produce", ...offered.keys()])],
   moments,
-  argumentIn: (placeholder, word, it) => argumentIn(scene, placeholder, word, it),
-  codeOf: chosenError,
+  parseArgument: (placeholder, word, it) => parseArgument(context, placeholder, word, it),
+  codeOf: parseErrorCode,
 })
 
 /** A partition is two arguments. `it` is the broker that received the request. */
-function argumentIn(scene: Scene, placeholder: string | undefined, word: string, it: number | undefined): unknown {
+function parseArgument(
+  context: ClusterFaultContext,
+  placeholder: string | undefined,
+  word: string,
+  it: number | undefined,
+): unknown {
   switch (placeholder) {
     case "PEER":
-      return word === "controller" || word === "clients" ? word : argumentIn(scene, "BROKER", word, it)
+      return word === "controller" || word === "clients" ? word : parseArgument(context, "BROKER", word, it)
     case "BROKER":
-      return (word === "it" && it) || idOf(scene, "broker", word)
+      return (word === "it" && it) || requireNodeId(context, "broker", word)
     case "CONTROLLER":
-      return idOf(scene, "controller", word)
+      return requireNodeId(context, "controller", word)
     case "PARTITION": {
       const [, topic, index] =
         /^(.+)[-:](\d+)$/.exec(word) ?? refuse(`expected a partition such as orders-0, found ${word}`)
@@ -68,7 +76,7 @@ function argumentIn(scene: Scene, placeholder: string | undefined, word: string,
   }
 }
 
-function compact({ server }: Scene, topic: string): undefined {
-  for (const log of runningLogs(server, topicNamed(server, topic))) cleanUpNow(log)
+function compact({ server }: ClusterFaultContext, topic: string): undefined {
+  for (const log of runningLogs(server, requireTopic(server, topic))) cleanUpNow(log)
   server.store.tidy()
 }

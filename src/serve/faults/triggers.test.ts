@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { served } from "../../../test/served.ts"
-import { errorResponse } from "../../wire/kafka/error-response.ts"
+import { buildErrorResponse } from "../../wire/kafka/error-response.ts"
 import { errorCode } from "../../wire/kafka/errors.ts"
-import { type Field, struct } from "../../wire/kafka/fields.ts"
-import { type Api, apis, readAnswer } from "../../wire/kafka/messages.ts"
-import { writeAnswer } from "../../wire/kafka/server-side.ts"
+import { struct, type WireField } from "../../wire/kafka/fields.ts"
+import { type Api, apis, readResponse } from "../../wire/kafka/messages.ts"
+import { writeResponse } from "../../wire/kafka/server-side.ts"
 
 /** A value with one entry in each list. */
-function sample({ type, fallback }: Field<unknown>): unknown {
+function sample({ type, fallback }: WireField<unknown>): unknown {
   if (type.kind === "array") return [sample(type.items)]
   if (type.kind === "struct")
     return Object.fromEntries(Object.entries(type.fields).map(([name, one]) => [name, sample(one)]))
@@ -16,7 +16,7 @@ function sample({ type, fallback }: Field<unknown>): unknown {
 
 function failed(api: Api, version: number, code: number) {
   const received = { api, version, id: 1, request: sample(struct(apis[api].request)) as never }
-  return readAnswer(api, version, writeAnswer(received, errorResponse(received, code) ?? {}).subarray(8))
+  return readResponse(api, version, writeResponse(received, buildErrorResponse(received, code) ?? {}).subarray(8))
 }
 
 test("each version of each API can carry an error", async () => {
@@ -60,9 +60,9 @@ test("an error of Metadata waits for a request with topics, and keeps the broker
   const { cluster, call } = await served()
   cluster.run("at Metadata error LEADER_NOT_AVAILABLE")
   await call(1, "Metadata", { topics: [] })
-  const answer = await call(1, "Metadata", {})
-  expect(answer).toMatchObject({ errorCode: 0, brokers: { length: 3 } })
-  expect(answer?.topics).toContainEqual(expect.objectContaining({ name: "orders", errorCode: 5 }))
+  const response = await call(1, "Metadata", {})
+  expect(response).toMatchObject({ errorCode: 0, brokers: { length: 3 } })
+  expect(response?.topics).toContainEqual(expect.objectContaining({ name: "orders", errorCode: 5 }))
 })
 
 test("an HTTP user sees what became of each trigger, and stops the cluster", async () => {

@@ -1,17 +1,17 @@
 import { formatSuggestion } from "../../support/nearest.ts"
 import type { TriggerStatus } from "../types.ts"
 import { refuse } from "../usage.ts"
-import type { Catch, Target } from "./target.ts"
+import type { ServedFaultTarget, TriggerRequest } from "./target.ts"
 import type { Trigger } from "./types.ts"
 
 const triggersKept = 1000
 
 /** The faults that wait for a request, and what became of them. */
-export class Triggers<Request extends Catch> {
+export class FaultTriggers<Request extends TriggerRequest> {
   readonly #armed: { status: TriggerStatus }[] = []
-  readonly #target: Target<Request>
+  readonly #target: ServedFaultTarget<Request>
 
-  constructor(target: Target<Request>) {
+  constructor(target: ServedFaultTarget<Request>) {
     this.#target = target
   }
 

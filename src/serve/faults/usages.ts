@@ -4,7 +4,7 @@ import type { Faults } from "./types.ts"
 /* The faults as commands. The help reads them without loading a server. */
 
 /** The upper-case words stand for the arguments of the fault's method. */
-export type Usage = readonly [usage: string, about: string]
+export type FaultCommandUsage = readonly [usage: string, about: string]
 
 const common = {
   undo: ["undo [FAULT]", "end one fault that status lists: undo crash 3 (default: the latest)"],
@@ -12,7 +12,7 @@ const common = {
   delay: ["delay MS", 'only with "at": delay the request or its response'],
 } as const
 
-export const clusterUsages: Readonly<Record<keyof Faults | "error", Usage>> = {
+export const clusterUsages: Readonly<Record<keyof Faults | "error", FaultCommandUsage>> = {
   crash: ["crash BROKER", "kill the broker's process"],
   shutDown: ["stop BROKER", "stop the broker with a controlled shutdown"],
   restart: ["restart BROKER", "restart the broker"],
@@ -36,7 +36,7 @@ export const clusterUsages: Readonly<Record<keyof Faults | "error", Usage>> = {
   error: ["error ERROR", 'only with "at": respond with this error, such as NOT_COORDINATOR or 16'],
 }
 
-export const ensembleUsages: Readonly<Record<keyof EnsembleFaults, Usage>> = {
+export const ensembleUsages: Readonly<Record<keyof EnsembleFaults, FaultCommandUsage>> = {
   crash: ["crash [SERVER]", "kill a server (default: the leader)"],
   restart: ["restart SERVER", "restart the server"],
   isolate: ["isolate [SERVER]", "disconnect a server from all other servers (default: the leader)"],

@@ -1,12 +1,12 @@
-import type { Host } from "../host.ts"
+import type { ServerHost } from "../host.ts"
 import type { Moment, Undo } from "./types.ts"
 
 /** The functions that see each moment of each request. */
-export class Watchers<Request> {
+export class RequestWatchers<Request> {
   readonly #all = new Set<(request: Request, moment: Moment) => void>()
-  readonly #host: Host
+  readonly #host: ServerHost
 
-  constructor(host: Host) {
+  constructor(host: ServerHost) {
     this.#host = host
   }
 

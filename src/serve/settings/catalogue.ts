@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { cached } from "../../support/collections.ts"
 import { packageRoot } from "../../support/package-root.ts"
-import type { Release } from "../releases.ts"
-import { isInRange, type Values } from "./values.ts"
+import type { MinorReleaseNumber } from "../releases.ts"
+import { type AllowedSettingValues, isInRange } from "./values.ts"
 
 /** What has settings. `metrics` is a subscription to client metrics. */
-export type Kind = "broker" | "topic" | "group" | "metrics"
+export type SettingScope = "broker" | "topic" | "group" | "metrics"
 
 /** A line of a table in spec/settings, whose README explains the columns. */
-export interface Setting extends Values {
+export interface SettingDefinition extends AllowedSettingValues {
   readonly name: string
   readonly releases: string
   readonly fallback: string | null
@@ -19,33 +19,36 @@ export interface Setting extends Values {
   readonly synonym: string | undefined
 }
 
-const tables = new Map<Kind, readonly Setting[]>()
-const catalogues = new Map<string, ReadonlyMap<string, Setting>>()
+const tables = new Map<SettingScope, readonly SettingDefinition[]>()
+const catalogues = new Map<string, ReadonlyMap<string, SettingDefinition>>()
 
 /** The settings of all releases. */
-export const tableOf = (kind: Kind): readonly Setting[] =>
+export const loadTable = (kind: SettingScope): readonly SettingDefinition[] =>
   cached(tables, kind, () =>
     readFileSync(join(packageRoot, `spec/settings/${kind}.tsv`), "utf8")
       .trim()
       .split(/\r?\n/)
       .slice(1)
-      .map(settingIn),
+      .map(parseSetting),
   )
 
 /** The settings of one release, by name. */
-export const catalogueOf = (kind: Kind, release: Release): ReadonlyMap<string, Setting> =>
+export const loadCatalogue = (
+  kind: SettingScope,
+  release: MinorReleaseNumber,
+): ReadonlyMap<string, SettingDefinition> =>
   cached(catalogues, `${kind} ${release}`, () => {
-    const own = tableOf(kind).filter(({ releases }) => isInRange(release, releases))
+    const own = loadTable(kind).filter(({ releases }) => isInRange(release, releases))
     return new Map(own.map((one) => [one.name, one]))
   })
 
-function settingIn(line: string): Setting {
+function parseSetting(line: string): SettingDefinition {
   const [name = "", releases = "", type, fallback = "", valid = "", flags = "", synonym] = line.split("\t")
   const isPerBroker = flags.includes("per-broker")
   return {
     name,
     releases,
-    type: type as Values["type"],
+    type: type as AllowedSettingValues["type"],
     fallback: fallback === "null" ? null : fallback,
     valid,
     isDynamic: isPerBroker || flags.includes("cluster-wide"),

@@ -1,20 +1,21 @@
-import type { RequestOf } from "../api.ts"
-import type { Overrides, Settings } from "../settings.ts"
-import type { Refused } from "../topics.ts"
-import type { Kind, Setting } from "./catalogue.ts"
+import type { ApiRequest } from "../api.ts"
+import type { ServedSettings, SettingOverrides } from "../settings.ts"
+import type { ApiError } from "../topics.ts"
+import type { SettingDefinition, SettingScope } from "./catalogue.ts"
 import { throttles } from "./checks.ts"
 
 /** One operation on one setting (KIP-339). */
-export type Change = RequestOf<"IncrementalAlterConfigs">["resources"][number]["configs"][number]
+export type ConfigAlteration = ApiRequest<"IncrementalAlterConfigs">["resources"][number]["configs"][number]
 
 /** In the order of their numbers. */
 export const operations = ["set", "delete", "append", "subtract"] as const
 
 /** Whether it is an append or a subtract. */
-export const isListChange = ({ configOperation }: Change): boolean => configOperation >= operations.indexOf("append")
+export const isListChange = ({ configOperation }: ConfigAlteration): boolean =>
+  configOperation >= operations.indexOf("append")
 
 /** Why a list of changes is malformed, whatever it is applied to. */
-export function mistakeInChanges(changes: readonly Change[]): string | undefined {
+export function validateChanges(changes: readonly ConfigAlteration[]): string | undefined {
   if (new Set(changes.map(({ name }) => name)).size < changes.length) return "the request names a setting twice"
   for (const { name, configOperation, value } of changes) {
     const operation = operations[configOperation]
@@ -25,7 +26,11 @@ export function mistakeInChanges(changes: readonly Change[]): string | undefined
 }
 
 /** Only lists take append and subtract, and the controller knows only those of brokers and topics. */
-export function mistakeInListChanges(settings: Settings, kind: Kind, changes: readonly Change[]): Refused | null {
+export function validateListChanges(
+  settings: ServedSettings,
+  kind: SettingScope,
+  changes: readonly ConfigAlteration[],
+): ApiError | null {
   for (const { name } of changes.filter(isListChange)) {
     const type = settings.catalogue(kind).get(name)?.type
     if (type === "list" && (kind === "broker" || kind === "topic")) continue
@@ -37,11 +42,11 @@ export function mistakeInListChanges(settings: Settings, kind: Kind, changes: re
 }
 
 /** A list without an override begins with Kafka's default, and not with the broker's value. */
-export function withChanges(
-  catalogue: ReadonlyMap<string, Setting>,
-  before: Overrides,
-  changes: readonly Change[],
-): Overrides {
+export function applyChanges(
+  catalogue: ReadonlyMap<string, SettingDefinition>,
+  before: SettingOverrides,
+  changes: readonly ConfigAlteration[],
+): SettingOverrides {
   const after = new Map(before)
   for (const { name, configOperation, value } of changes) {
     const operation = operations[configOperation]

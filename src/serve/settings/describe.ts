@@ -1,30 +1,30 @@
-import { allBrokers, type Overrides, type Settings, type Sourced, sources } from "../settings.ts"
-import { baseName, type Kind, type Setting } from "./catalogue.ts"
-import { itemsIn, parsed, types } from "./values.ts"
+import { allBrokers, type ServedSettings, type SettingOverrides, type SourcedValue, sources } from "../settings.ts"
+import { baseName, type SettingDefinition, type SettingScope } from "./catalogue.ts"
+import { normalizeValue, splitList, types } from "./values.ts"
 
 /** An entry of a DescribeConfigs response. */
-export interface Described {
+export interface DescribedSetting {
   readonly name: string
   readonly value: string | null
   readonly readOnly: boolean
   readonly configSource: number
   readonly isSensitive: boolean
   readonly configType: number
-  readonly synonyms: readonly (Omit<Sourced, "value"> & Pick<Described, "value">)[]
+  readonly synonyms: readonly (Omit<SourcedValue, "value"> & Pick<DescribedSetting, "value">)[]
 }
 
 /** The settings of a topic, a group or a subscription, as a broker sees them. */
 export function describeResource(
-  settings: Settings,
-  kind: Kind,
+  settings: ServedSettings,
+  kind: SettingScope,
   resource: string,
   broker: string,
-): readonly Described[] {
+): readonly DescribedSetting[] {
   const overrides = settings.overrides(kind, resource)
   // Before 4.0, a subscription shows only what was set, as plain text.
   if (kind === "metrics" && settings.release < 400)
     return [...overrides].map(([name, value]) => ({
-      ...described(name, undefined, value, []),
+      ...describeSetting(name, undefined, value, []),
       value,
       isSensitive: false,
       configSource: sources.metrics,
@@ -34,19 +34,23 @@ export function describeResource(
   )
   return shown.map((setting) => {
     const { name, synonym, fallback } = setting
-    const value = printed(
+    const value = formatValue(
       settings,
       setting,
       overrides.get(name) ?? (synonym ? settings.inherited(synonym, broker)?.value : fallback),
     )
     const own = overrides.has(name) ? [{ name, value, source: sources[kind] }] : []
     const last = kind === "group" && fallback !== null ? [{ name, value: fallback, source: sources.fallback }] : []
-    return described(name, setting, value, [...own, ...(synonym ? synonymsOf(settings, synonym, broker) : last)])
+    return describeSetting(name, setting, value, [...own, ...(synonym ? synonymsOf(settings, synonym, broker) : last)])
   })
 }
 
 /** The settings of one broker, or the dynamic defaults of all. `identity` has the static settings in which brokers differ. */
-export function describeBroker(settings: Settings, broker: string, identity: Overrides): readonly Described[] {
+export function describeBroker(
+  settings: ServedSettings,
+  broker: string,
+  identity: SettingOverrides,
+): readonly DescribedSetting[] {
   const catalogue = settings.catalogue("broker")
   const listed = [...catalogue.values()].filter(({ isInternal }) => !isInternal).map(({ name }) => name)
   const own =
@@ -64,33 +68,37 @@ export function describeBroker(settings: Settings, broker: string, identity: Ove
     const value = synonyms[0]?.value ?? null
     const isParsed = broker !== allBrokers && setting?.name === name
     return {
-      ...described(name, setting, isParsed ? printed(settings, setting, value) : value, synonyms),
+      ...describeSetting(name, setting, isParsed ? formatValue(settings, setting, value) : value, synonyms),
       readOnly: !catalogue.get(name)?.isDynamic,
     }
   })
 }
 
 /** Kafka's list begins with the setting's own name. */
-function synonymsOf(settings: Settings, name: string, broker: string): readonly Sourced[] {
+function synonymsOf(settings: ServedSettings, name: string, broker: string): readonly SourcedValue[] {
   const all = settings.layers(name, broker)
   const first = all.findIndex((one) => one.name === name)
   return first < 0 ? [] : all.slice(first)
 }
 
 /** Kafka prints the parsed value, and from 4.2 on drops the repeated items of a list. */
-function printed({ release }: Settings, setting: Setting, value: string | null = null): string | null {
+function formatValue(
+  { release }: ServedSettings,
+  setting: SettingDefinition,
+  value: string | null = null,
+): string | null {
   if (value === null || setting.isInternal) return value
   const isSet = setting.type === "list" && release >= 402 && !setting.name.endsWith("throttled.replicas")
-  return isSet ? [...new Set(itemsIn(value))].join() : (parsed(setting, value) ?? value)
+  return isSet ? [...new Set(splitList(value))].join() : (normalizeValue(setting, value) ?? value)
 }
 
 /** A setting of unknown type may be a password. */
-function described(
+function describeSetting(
   name: string,
-  setting: Setting | undefined,
+  setting: SettingDefinition | undefined,
   value: string | null,
-  synonyms: Described["synonyms"],
-): Described {
+  synonyms: DescribedSetting["synonyms"],
+): DescribedSetting {
   const type = setting?.type ?? "unknown"
   const isSensitive = type === "unknown" || type === "password"
   return {

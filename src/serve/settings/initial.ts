@@ -1,14 +1,20 @@
 import { QuorateError } from "../../support/errors.ts"
 import { releaseOf } from "../releases.ts"
 import type { ServerPlan } from "../server.ts"
-import { allBrokers, type BrokerSetting, effectiveSettings, type Overrides, Settings } from "../settings.ts"
-import { catalogueOf, tableOf } from "./catalogue.ts"
-import { mistakeInValue } from "./values.ts"
+import {
+  allBrokers,
+  type BrokerSetting,
+  effectiveSettings,
+  ServedSettings,
+  type SettingOverrides,
+} from "../settings.ts"
+import { loadCatalogue, loadTable } from "./catalogue.ts"
+import { validateValue } from "./values.ts"
 
 type Plan = Pick<ServerPlan, "rules" | "version" | "brokers">
 
 /** The names in any release, from which a typo gets its suggestion. */
-export const brokerSettingNames = (): readonly string[] => [...new Set(tableOf("broker").map(({ name }) => name))]
+export const brokerSettingNames = (): readonly string[] => [...new Set(loadTable("broker").map(({ name }) => name))]
 
 /** Settings of single listeners, of plugins and vendors, and of releases before KRaft. */
 const uncatalogued =
@@ -16,16 +22,16 @@ const uncatalogued =
 
 /** Whether a name can stand in the configuration of some Kafka broker. */
 export const isBrokerSetting = (name: string): boolean =>
-  uncatalogued.test(name) || tableOf("broker").some((one) => one.name === name)
+  uncatalogued.test(name) || loadTable("broker").some((one) => one.name === name)
 
 /** What no option changes. */
-const fixed: Overrides = new Map([
+const fixed: SettingOverrides = new Map([
   ["offsets.topic.num.partitions", "1"],
   ["transaction.state.log.num.partitions", "1"],
 ])
 
 /** The defaults that differ from Kafka's, so that a test is quick and survives the loss of one broker. */
-function testDefaults({ brokers, rules }: Plan, given: Overrides): Partial<Record<BrokerSetting, number>> {
+function testDefaults({ brokers, rules }: Plan, given: SettingOverrides): Partial<Record<BrokerSetting, number>> {
   const replicas = Math.min(brokers, 3)
   // Older releases would wait for a second replica that a pasted replication factor of 1 rules out.
   const needsOne =
@@ -51,23 +57,23 @@ const hasEffect = (name: string): boolean => effectiveSettings.includes(name as 
 
 /** The settings with which a cluster starts, and the names in `given` that change nothing. Throws if a value is invalid. */
 export function initialSettings(
-  given: Overrides,
+  given: SettingOverrides,
   plan: Plan,
-): { readonly settings: Settings; readonly withoutEffect: readonly string[] } {
+): { readonly settings: ServedSettings; readonly withoutEffect: readonly string[] } {
   const release = releaseOf(plan)
   // A Compose file may leave a value to a variable.
   const usable = [...given].filter(([name, value]) => hasEffect(name) || !value.includes("$"))
   for (const [name, value] of usable) {
-    const setting = catalogueOf("broker", release).get(name) ?? tableOf("broker").find((one) => one.name === name)
+    const setting = loadCatalogue("broker", release).get(name) ?? loadTable("broker").find((one) => one.name === name)
     if (setting === undefined) continue
     // Kafka gives some times and counts no range, and fails later. A negative retention means no limit.
     const isCount = hasEffect(name) && setting.type !== "boolean" && !name.startsWith("log.retention.")
     const valid = setting.valid || (isCount ? "0.." : "")
-    const mistake = mistakeInValue(name, { ...setting, valid }, value)
-    if (mistake !== undefined) throw new QuorateError("USAGE", mistake)
+    const problem = validateValue(name, { ...setting, valid }, value)
+    if (problem !== undefined) throw new QuorateError("USAGE", problem)
   }
   const defaults = Object.entries(testDefaults(plan, given)).map(([name, value]) => [name, `${value}`] as const)
-  const settings = new Settings(release, new Map([...defaults, ...usable, ...fixed]))
+  const settings = new ServedSettings(release, new Map([...defaults, ...usable, ...fixed]))
   // With KIP-966, the controller makes this a dynamic default, so that all brokers agree on it.
   if (plan.rules.cluster.kraft.eligibleLeaderReplicas === "on")
     settings.replace("broker", allBrokers, new Map([["min.insync.replicas", settings.text("min.insync.replicas")]]))

@@ -13,13 +13,13 @@ export const types = [
 ] as const
 
 /** The values that a setting takes. */
-export interface Values {
+export interface AllowedSettingValues {
   readonly type: (typeof types)[number]
   /** Words, forms and ranges, with `|` between them. If it is empty, all values of the type are valid. */
   readonly valid: string
 }
 
-const bits: Partial<Record<Values["type"], number>> = { short: 16, int: 32, long: 64 }
+const bits: Partial<Record<AllowedSettingValues["type"], number>> = { short: 16, int: 32, long: 64 }
 
 const forms: ReadonlyMap<string, RegExp> = new Map([
   ["PARTITION:BROKER", /^(\d+:\d+)?$/],
@@ -35,11 +35,11 @@ export function isInRange(value: number, range: string): boolean {
 }
 
 /** The items of a list setting. */
-export const itemsIn = (list: string): readonly string[] =>
+export const splitList = (list: string): readonly string[] =>
   list.trim() === "" ? [] : list.split(",").map((item) => item.trim())
 
 /** A value as Kafka prints it after parsing (ConfigDef.parseType). Undefined if it is not of the type. */
-export function parsed({ type }: Values, given: string): string | undefined {
+export function normalizeValue({ type }: AllowedSettingValues, given: string): string | undefined {
   const text = given.trim()
   const width = bits[type]
   if (width !== undefined)
@@ -48,33 +48,35 @@ export function parsed({ type }: Values, given: string): string | undefined {
       : undefined
   if (type === "boolean") return /^(true|false)$/.exec(text.toLowerCase())?.[0]
   if (type === "double")
-    return /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?[df]?$/i.test(text) ? javaDouble(Number.parseFloat(text)) : undefined
-  return type === "list" ? itemsIn(text).join() : text
+    return /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?[df]?$/i.test(text)
+      ? formatJavaDouble(Number.parseFloat(text))
+      : undefined
+  return type === "list" ? splitList(text).join() : text
 }
 
-function javaDouble(value: number): string {
+function formatJavaDouble(value: number): string {
   const isPlain = value === 0 || (Math.abs(value) >= 1e-3 && Math.abs(value) < 1e7)
   return (isPlain ? `${value}` : value.toExponential().replace(/e\+?/, "E")).replace(/^-?\d+(?=E|$)/, "$&.0")
 }
 
 /** Says what is expected, unless the value is valid. */
-export function mistakeInValue(name: string, values: Values, given: string | null): string | undefined {
-  const text = given === null ? undefined : parsed(values, given)
+export function validateValue(name: string, values: AllowedSettingValues, given: string | null): string | undefined {
+  const text = given === null ? undefined : normalizeValue(values, given)
   return text !== undefined && isValid(values, text)
     ? undefined
-    : `${name}: expected ${expected(values)}, found ${given}`
+    : `${name}: expected ${describeExpected(values)}, found ${given}`
 }
 
-function isValid({ type, valid }: Values, text: string): boolean {
+function isValid({ type, valid }: AllowedSettingValues, text: string): boolean {
   const fits = (item: string, choice: string): boolean => {
     if (choice.includes("..")) return isInRange(Number(item), choice)
     return forms.get(choice)?.test(item) ?? choice === (choice === "*" ? text : item)
   }
-  const items = type === "list" ? itemsIn(text) : [text]
+  const items = type === "list" ? splitList(text) : [text]
   return valid === "" || items.every((item) => valid.split("|").some((choice) => fits(item, choice)))
 }
 
-function expected({ type, valid }: Values): string {
+function describeExpected({ type, valid }: AllowedSettingValues): string {
   const width = bits[type]
   const number = width ? "a whole number" : "a number"
   if (type === "boolean") return "true or false"

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
 import { isIP } from "node:net"
 import type { Acl } from "../../model/zookeeper/served/nodes.ts"
-import { Garbled } from "../../wire/garbled.ts"
+import { DecodeError } from "../../wire/garbled.ts"
 
 const entriesMax = 1000
 
@@ -18,7 +18,7 @@ const idChecks = new Map<string, (id: string) => boolean>([
 ])
 
 /** Who a connection has said that it is. ACLs are not enforced, so this only gives the scheme `auth` its meaning. */
-export class Identity {
+export class AuthIdentity {
   readonly #digests = new Set<string>()
 
   /** False if ZooKeeper does not know the scheme. */
@@ -26,7 +26,7 @@ export class Identity {
     if (scheme !== "digest") return scheme === "ip"
     this.#digests.add(`${secret.split(":", 1)}:${createHash("sha1").update(secret).digest("base64")}`)
     if (this.#digests.size > credentialsMax || secret.length > secretMax)
-      throw new Garbled("it sent more than 20 credentials, or one of more than 1,000 characters")
+      throw new DecodeError("it sent more than 20 credentials, or one of more than 1,000 characters")
     return true
   }
 

@@ -1,20 +1,25 @@
 import type { Socket } from "node:net"
 import { setImmediate as nextTurn } from "node:timers/promises"
 import { channelTo, removeServedClient, type ServedZkClient } from "../../model/zookeeper/served/state.ts"
-import { Frames, framed } from "../../wire/message-socket.ts"
+import { FrameDecoder, frameMessage } from "../../wire/message-socket.ts"
 import { hex } from "../../wire/zookeeper/answers.ts"
-import { newTicket } from "../../wire/zookeeper/connection.ts"
-import { readCall, readHandshake } from "../../wire/zookeeper/server-requests.ts"
-import { type Response, writeEvent, writeResponse, writeTicket } from "../../wire/zookeeper/server-responses.ts"
+import { newSessionCredentials } from "../../wire/zookeeper/connection.ts"
+import { readCall, readConnectRequest } from "../../wire/zookeeper/server-requests.ts"
+import {
+  writeConnectResponse,
+  writeEvent,
+  writeResponse,
+  type ZooKeeperServerResponse,
+} from "../../wire/zookeeper/server-responses.ts"
 import type { Moment } from "../faults/types.ts"
-import type { Reader } from "../intake.ts"
-import { Identity } from "./acls.ts"
+import type { RequestReader } from "../intake.ts"
+import { AuthIdentity } from "./acls.ts"
 import { replyToWord } from "./four-letter-words.ts"
 import { respondTo } from "./handlers.ts"
-import type { Keeper } from "./keeper.ts"
-import { Link } from "./link.ts"
+import type { EnsembleHost } from "./keeper.ts"
+import { ClientSocketLink } from "./link.ts"
 import type { ZooKeeperRequest } from "./types.ts"
-import { inHex, toWire } from "./zxids.ts"
+import { formatZxid, toWire } from "./zxids.ts"
 
 const backlogMax = 128 * 2 ** 20
 
@@ -26,50 +31,50 @@ const fatalErrors: readonly unknown[] = ["SessionExpired", "SessionMoved", "Auth
 
 interface Request extends Pick<ZooKeeperRequest, "api" | "path"> {
   /** Without a result, the server closes the connection. */
-  run(): readonly [response: Response, message: Buffer] | undefined
+  run(): readonly [response: ZooKeeperServerResponse, message: Buffer] | undefined
 }
 
 let opened = 0
 
 /** One connection of a client to a server. */
-export class Connection implements ServedZkClient, Reader {
+export class EnsembleConnection implements ServedZkClient, RequestReader {
   readonly name = `client${++opened}`
-  readonly keeper: Keeper
+  readonly ensemble: EnsembleHost
   readonly listener: string
   readonly server: number
   readonly socket: Socket
-  readonly frames: Frames
-  readonly identity = new Identity()
-  readonly #link: Link
+  readonly frames: FrameDecoder
+  readonly identity = new AuthIdentity()
+  readonly #link: ClientSocketLink
   /** The session that it has, or has asked to resume. */
   #session: string | undefined
   #isAttached = false
   #exchange: Promise<void> | undefined
   #workedMs = 0
 
-  constructor(keeper: Keeper, listener: string, server: number, socket: Socket) {
-    this.keeper = keeper
+  constructor(ensemble: EnsembleHost, listener: string, server: number, socket: Socket) {
+    this.ensemble = ensemble
     this.listener = listener
     this.server = server
     this.socket = socket
-    this.frames = new Frames(keeper.settings["jute.maxbuffer"])
-    this.#link = new Link(socket, () => [...keeper.silenced].some((client) => this.isOf(client)))
+    this.frames = new FrameDecoder(ensemble.settings["jute.maxbuffer"])
+    this.#link = new ClientSocketLink(socket, () => [...ensemble.silenced].some((client) => this.isOf(client)))
   }
 
   open(): void {
-    const { keeper, socket, server } = this
-    const peers = [...keeper.connections].filter(
+    const { ensemble, socket, server } = this
+    const peers = [...ensemble.connections].filter(
       (one) => one.server === server && one.socket.remoteAddress === socket.remoteAddress,
     )
-    keeper.connections.add(this)
+    ensemble.connections.add(this)
     const forget = (): void => {
-      keeper.connections.delete(this)
+      ensemble.connections.delete(this)
       this.close()
     }
     // A delayed request arrives even if its client has given up.
     socket.on("close", () => Promise.resolve(this.#exchange).then(forget, forget))
     socket.on("readable", () => this.#readFirstWord())
-    if (peers.length >= (keeper.settings.maxClientCnxns || Number.POSITIVE_INFINITY))
+    if (peers.length >= (ensemble.settings.maxClientCnxns || Number.POSITIVE_INFINITY))
       this.refuse("its address has reached maxClientCnxns")
     else this.deliver()
   }
@@ -80,18 +85,18 @@ export class Connection implements ServedZkClient, Reader {
   }
 
   close(): void {
-    removeServedClient(this.keeper.driver.state, this)
+    removeServedClient(this.ensemble.driver.state, this)
     this.#link.close()
   }
 
   refuse(reason: string): void {
-    this.keeper.warn(`Server ${this.server} closed a connection: ${reason}.`)
+    this.ensemble.warn(`Server ${this.server} closed a connection: ${reason}.`)
     this.socket.destroy()
   }
 
   /** Passes on what the model has done to this connection. */
   deliver(): void {
-    const { driver } = this.keeper
+    const { driver } = this.ensemble
     for (const message of driver.state.zkChannels[channelTo(this)]?.splice(0) ?? [])
       if (message.kind === "WatchEvent") this.#send(writeEvent(message.event.type, message.event.path))
     if (this.#link.backlog > backlogMax) this.refuse("its client has left more than 128 MiB unread")
@@ -122,7 +127,7 @@ export class Connection implements ServedZkClient, Reader {
       this.close()
     } else {
       this.socket.unshift(first)
-      this.keeper.intake.read(this)
+      this.ensemble.intake.read(this)
     }
     setImmediate(() => this.socket.resume())
   }
@@ -132,7 +137,7 @@ export class Connection implements ServedZkClient, Reader {
     await this.#announce(request, "received")
     const start = performance.now()
     const result = this.#link.isClosed ? undefined : request.run()
-    this.keeper.deliver()
+    this.ensemble.deliver()
     this.#workedMs += performance.now() - start
     if (result === undefined) return this.close()
     const [response, message] = result
@@ -144,42 +149,43 @@ export class Connection implements ServedZkClient, Reader {
   }
 
   async #announce({ api, path }: Request, moment: Moment, response?: ZooKeeperRequest["response"]): Promise<void> {
-    const { server, listener, keeper } = this
+    const { server, listener, ensemble } = this
     const delays: Promise<void>[] = []
     const faults = {
       lose: () => this.close(),
       delay: (ms: number) => {
-        delays.push(keeper.clock.sleep(ms))
+        delays.push(ensemble.clock.sleep(ms))
       },
     }
-    keeper.watchers.announce({ api, path, server, listener, session: this.#session, response, ...faults }, moment)
+    ensemble.watchers.announce({ api, path, server, listener, session: this.#session, response, ...faults }, moment)
     await Promise.all(delays)
   }
 
   #handshakeIn(message: Buffer): Request {
-    const asked = readHandshake(message)
+    const asked = readConnectRequest(message)
     if (asked.id !== 0n) this.#session = hex(asked.id)
     const run: Request["run"] = () => {
-      const lease = this.keeper.sessions.open(this, asked)
+      const lease = this.ensemble.sessions.open(this, asked)
       if (lease === undefined) return undefined
-      if (lease === "expired") return [{ error: "SessionExpired" }, writeTicket(asked, newTicket(0))]
+      if (lease === "expired")
+        return [{ error: "SessionExpired" }, writeConnectResponse(asked, newSessionCredentials(0))]
       this.#isAttached = true
-      this.#session = inHex(lease.id)
-      return [{}, writeTicket(asked, { ...lease, id: BigInt(this.#session) })]
+      this.#session = formatZxid(lease.id)
+      return [{}, writeConnectResponse(asked, { ...lease, id: BigInt(this.#session) })]
     }
     return { api: "connect", path: undefined, run }
   }
 
   #callIn(message: Buffer): Request {
     const { id, type, call } = readCall(message)
-    const { driver, sessions } = this.keeper
+    const { driver, sessions } = this.ensemble
     const run: Request["run"] = () => {
       const known = driver.connectionOf(this)
       if (known === undefined) return undefined
       sessions.touch(known.session)
       const response = call ? respondTo(call, { from: this, known }) : { error: "Unimplemented" }
       if (response.error === "Unimplemented")
-        this.keeper.warn(
+        this.ensemble.warn(
           `A request with opcode ${type} got Unimplemented. docs/reference/serve-zookeeper.md lists what is served.`,
         )
       return [response, writeResponse(id, toWire(driver.server(this.server).lastProcessed), call, response)]
@@ -190,11 +196,11 @@ export class Connection implements ServedZkClient, Reader {
 
   #send(message: Buffer): void {
     this.#count("sent")
-    this.#link.send(framed(message))
+    this.#link.send(frameMessage(message))
   }
 
   #count(way: "received" | "sent"): void {
-    const packets = this.keeper.packets.get(this.server)
+    const packets = this.ensemble.packets.get(this.server)
     if (packets) packets[way] += 1
   }
 }

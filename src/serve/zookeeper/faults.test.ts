@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { servedEnsemble } from "../../../test/served-ensemble.ts"
-import { newTicket } from "../../wire/zookeeper/connection.ts"
+import { newSessionCredentials } from "../../wire/zookeeper/connection.ts"
 
 test("a minority accepts no client, and gets the majority's writes afterwards", async () => {
   const { ensemble, client } = await servedEnsemble()
@@ -40,7 +40,7 @@ test.each([2, 3, 4, 5])("%i servers write only with a majority, and keep what th
 test("a silent client loses its session, and learns it only when the silence ends", async () => {
   const { ensemble, client } = await servedEnsemble({ set: { tickTime: 20, maxSessionTimeout: 30_000 } })
   const waiter = await client(2)
-  const holder = await client(1, newTicket(400))
+  const holder = await client(1, newSessionCredentials(400))
   await holder.create("/lock", { ephemeral: true })
   await waiter.call({ f: "exists", path: "/lock", watch: true })
   const undo = ensemble.inject("silence", holder.id)

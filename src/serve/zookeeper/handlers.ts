@@ -3,17 +3,17 @@ import type { ServedZkWrite } from "../../model/zookeeper/served/writes.ts"
 import { read } from "../../model/zookeeper/serving/reads.ts"
 import { rearm } from "../../model/zookeeper/serving/watches.ts"
 import type { ClientConnection, DataTree, WatchName, Znode, ZnodePath } from "../../model/zookeeper/state.ts"
-import { Garbled } from "../../wire/garbled.ts"
-import type { Call } from "../../wire/zookeeper/server-requests.ts"
-import type { Response } from "../../wire/zookeeper/server-responses.ts"
-import type { Connection } from "./connection.ts"
+import { DecodeError } from "../../wire/garbled.ts"
+import type { DecodedZooKeeperCall } from "../../wire/zookeeper/server-requests.ts"
+import type { ZooKeeperServerResponse } from "../../wire/zookeeper/server-responses.ts"
+import type { EnsembleConnection } from "./connection.ts"
 import { fromWire, toWire } from "./zxids.ts"
 
-type CallOf<Op extends Call["op"]> = Extract<Call, { op: Op }>
+type CallOf<Op extends DecodedZooKeeperCall["op"]> = Extract<DecodedZooKeeperCall, { op: Op }>
 
 /** A connection, and what its server remembers of it in the model. */
 interface Caller {
-  readonly from: Connection
+  readonly from: EnsembleConnection
   readonly known: { -readonly [Field in keyof ClientConnection]: ClientConnection[Field] }
 }
 
@@ -21,8 +21,8 @@ const watchesMax = 20_000
 const watchedPathMax = 4096
 
 /** By `AddWatchMode`. */
-const lastingTables = ["persistentWatches", "recursiveWatches"] as const
-const allTables = ["childWatches", "dataWatches", ...lastingTables] as const
+const persistentTables = ["persistentWatches", "recursiveWatches"] as const
+const allTables = ["childWatches", "dataWatches", ...persistentTables] as const
 
 /** By `WatcherType`. */
 const tablesOfType = [
@@ -37,7 +37,9 @@ const tablesOfType = [
 export const watchCount = (known: ClientConnection): number =>
   allTables.reduce((sum, table) => sum + (known[table]?.length ?? 0), 0)
 
-const handlers: { readonly [Op in Call["op"]]: (call: CallOf<Op>, caller: Caller) => Response } = {
+const handlers: {
+  readonly [Op in DecodedZooKeeperCall["op"]]: (call: CallOf<Op>, caller: Caller) => ZooKeeperServerResponse
+} = {
   create: writeOne,
   delete: writeOne,
   setData: writeOne,
@@ -49,15 +51,15 @@ const handlers: { readonly [Op in Call["op"]]: (call: CallOf<Op>, caller: Caller
   getChildren: readNode,
   getAcl: (call, caller) => readNode({ ...call, op: "getData", watch: false }, caller),
   // A follower at rest has all that its leader has.
-  sync: ({ path }, caller) => moved(caller) ?? { path },
+  sync: ({ path }, caller) => checkSessionMoved(caller) ?? { path },
   addWatch: ({ path, kind }, { known }) => addWatches(known, kind, [path]),
   setWatches,
   checkWatches: findWatches,
   removeWatches: findWatches,
   auth: ({ scheme, secret }, { from }) => (from.identity.add(scheme, secret) ? {} : { error: "AuthFailed" }),
-  ping: (_, caller) => moved(caller) ?? {},
+  ping: (_, caller) => checkSessionMoved(caller) ?? {},
   closeSession(_, { from, known }) {
-    from.keeper.sessions.end(known.session, from)
+    from.ensemble.sessions.end(known.session, from)
     return {}
   },
 }
@@ -65,39 +67,43 @@ const handlers: { readonly [Op in Call["op"]]: (call: CallOf<Op>, caller: Caller
 /** The names that triggers take. */
 export const requestNames: readonly string[] = [...Object.keys(handlers), "connect"]
 
-export const respondTo = (call: Call, caller: Caller): Response => handlers[call.op](call as never, caller)
+export const respondTo = (call: DecodedZooKeeperCall, caller: Caller): ZooKeeperServerResponse =>
+  handlers[call.op](call as never, caller)
 
-const moved = ({ from, known }: Caller): Response | undefined =>
-  from.keeper.sessions.leases.get(known.session)?.owner === from ? undefined : { error: "SessionMoved" }
+const checkSessionMoved = ({ from, known }: Caller): ZooKeeperServerResponse | undefined =>
+  from.ensemble.sessions.leases.get(known.session)?.owner === from ? undefined : { error: "SessionMoved" }
 
-function writeOne(write: ServedZkWrite, caller: Caller): Response {
+function writeOne(write: ServedZkWrite, caller: Caller): ZooKeeperServerResponse {
   const { parts, error } = writeAll([write], caller)
   return parts?.[0] ?? { error }
 }
 
-function writeAll(writes: readonly ServedZkWrite[], caller: Caller): Response {
-  const refusal = moved(caller)
+function writeAll(writes: readonly ServedZkWrite[], caller: Caller): ZooKeeperServerResponse {
+  const refusal = checkSessionMoved(caller)
   if (refusal) return refusal
-  const { identity, keeper } = caller.from
+  const { identity, ensemble } = caller.from
   const resolved = writes.map((write) => ("acl" in write ? { ...write, acl: identity.resolved(write.acl) } : write))
-  const { written, error } = keeper.driver.write(caller.known.session, resolved, Date.now())
-  return { error, parts: written.map(({ path, node }) => ({ path, ...(node && shown(node)) })) }
+  const { written, error } = ensemble.driver.write(caller.known.session, resolved, Date.now())
+  return { error, parts: written.map(({ path, node }) => ({ path, ...(node && describeNode(node)) })) }
 }
 
-function readNode(call: CallOf<"exists" | "getData" | "getChildren">, { from, known }: Caller): Response {
-  const { driver } = from.keeper
+function readNode(
+  call: CallOf<"exists" | "getData" | "getChildren">,
+  { from, known }: Caller,
+): ZooKeeperServerResponse {
+  const { driver } = from.ensemble
   if (call.op === "exists" && call.path.includes("\0")) return { error: "BadArguments" }
   if (!call.path.startsWith("/")) return { error: "NoNode" }
-  if (call.watch) checkRoom(known, [call.path])
+  if (call.watch) checkWatchLimit(known, [call.path])
   const result = read(driver.state, from.server, from.name, call, {})
   const { tree } = driver.server(from.server)
   const node = tree.nodes[call.path]
   return result.ok
-    ? { children: inHashOrder(result.children ?? [], call.path, tree), ...(node && shown(node)) }
+    ? { children: sortInHashOrder(result.children ?? [], call.path, tree), ...(node && describeNode(node)) }
     : { error: result.error }
 }
 
-function shown(node: Znode): Response {
+function describeNode(node: Znode): ZooKeeperServerResponse {
   const { bytes, acl, ...counts } = contentOf(node)
   const stat = {
     ...counts,
@@ -112,22 +118,25 @@ function shown(node: Znode): Response {
   return { bytes, acl, stat }
 }
 
-function checkRoom(known: ClientConnection, paths: readonly string[]): void {
+function checkWatchLimit(known: ClientConnection, paths: readonly string[]): void {
   if (watchCount(known) + paths.length > watchesMax || paths.some(({ length }) => length > watchedPathMax))
-    throw new Garbled("it has more than 20,000 watches, or one on a path of more than 4,096 characters")
+    throw new DecodeError("it has more than 20,000 watches, or one on a path of more than 4,096 characters")
 }
 
-function addWatches(known: Caller["known"], mode: number, paths: readonly string[]): Response {
-  const table = lastingTables[mode]
+function addWatches(known: Caller["known"], mode: number, paths: readonly string[]): ZooKeeperServerResponse {
+  const table = persistentTables[mode]
   if (table === undefined) return { error: "MarshallingError" }
-  checkRoom(known, paths)
+  checkWatchLimit(known, paths)
   known[table] = [...new Set([...(known[table] ?? []), ...paths])]
   return {}
 }
 
-function setWatches({ once, lasting, lastZxid }: CallOf<"setWatches">, { from, known }: Caller): Response {
-  const { driver } = from.keeper
-  checkRoom(known, Object.values(once).flat())
+function setWatches(
+  { once, lasting, lastZxid }: CallOf<"setWatches">,
+  { from, known }: Caller,
+): ZooKeeperServerResponse {
+  const { driver } = from.ensemble
+  checkWatchLimit(known, Object.values(once).flat())
   for (const [kind, paths] of Object.entries(once)) {
     const watches = paths.map((path) => `${kind}:${path}` as WatchName)
     rearm(driver.state, from.server, from.name, driver.server(from.server).tree, watches, fromWire(lastZxid))
@@ -136,7 +145,10 @@ function setWatches({ once, lasting, lastZxid }: CallOf<"setWatches">, { from, k
   return {}
 }
 
-function findWatches({ op, path, kind }: CallOf<"checkWatches" | "removeWatches">, { known }: Caller): Response {
+function findWatches(
+  { op, path, kind }: CallOf<"checkWatches" | "removeWatches">,
+  { known }: Caller,
+): ZooKeeperServerResponse {
   const tables = tablesOfType[kind]?.filter((table) => known[table]?.includes(path)) ?? []
   if (op === "removeWatches")
     for (const table of tables) known[table] = known[table]?.filter((one) => one !== path) ?? []
@@ -150,7 +162,7 @@ function javaHash(text: string): number {
 }
 
 /** ZooKeeper lists children in the order of a Java `HashSet`. A sorted list would hide the bug of a lock that forgets to sort. */
-function inHashOrder(names: readonly string[], parent: ZnodePath, { nodes }: DataTree): readonly string[] {
+function sortInHashOrder(names: readonly string[], parent: ZnodePath, { nodes }: DataTree): readonly string[] {
   const buckets = Math.max(8, 2 ** Math.ceil(Math.log2(names.length / 0.75)))
   const created = (name: string): number => nodes[`${parent === "/" ? "" : parent}/${name}`]?.czxid ?? 0
   return names

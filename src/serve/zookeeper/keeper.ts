@@ -1,24 +1,24 @@
 import { EnsembleDriver, newDeleteWrite } from "../../driver/served/ensemble.ts"
 import { listEmptiedContainers } from "../../model/zookeeper/served/nodes.ts"
 import { ActiveFaults } from "../faults/active.ts"
-import { Watchers } from "../faults/watchers.ts"
-import { Host } from "../host.ts"
-import { Intake } from "../intake.ts"
-import type { Connection } from "./connection.ts"
-import { quota } from "./quota.ts"
-import { Sessions } from "./sessions.ts"
+import { RequestWatchers } from "../faults/watchers.ts"
+import { ServerHost } from "../host.ts"
+import { RequestIntake } from "../intake.ts"
+import type { EnsembleConnection } from "./connection.ts"
+import { createQuota } from "./quota.ts"
+import { SessionTracker } from "./sessions.ts"
 import type { EnsembleSettings } from "./settings.ts"
 import type { EnsembleOptions, ZooKeeperRequest } from "./types.ts"
 
 /** A running model of ZooKeeper, with its connections and its timers. */
-export class Keeper extends Host {
+export class EnsembleHost extends ServerHost {
   readonly settings: EnsembleSettings
   readonly driver: EnsembleDriver
-  readonly sessions: Sessions
-  readonly intake = new Intake(this, "jute.maxbuffer")
-  readonly watchers = new Watchers<ZooKeeperRequest>(this)
+  readonly sessions: SessionTracker
+  readonly intake = new RequestIntake(this, "jute.maxbuffer")
+  readonly watchers = new RequestWatchers<ZooKeeperRequest>(this)
   readonly active = new ActiveFaults(() => this.settle())
-  readonly connections = new Set<Connection>()
+  readonly connections = new Set<EnsembleConnection>()
   readonly listeners = new Set<string>()
   /** The clients whose links are silent. */
   readonly silenced = new Set<string | undefined>()
@@ -28,9 +28,9 @@ export class Keeper extends Host {
   constructor({ servers = 3, memory = 512 * 2 ** 20, log }: EnsembleOptions, settings: EnsembleSettings) {
     super("server", log)
     this.settings = settings
-    this.driver = new EnsembleDriver(servers, quota(this, memory))
+    this.driver = new EnsembleDriver(servers, createQuota(this, memory))
     const { driver } = this
-    this.sessions = new Sessions(driver, settings)
+    this.sessions = new SessionTracker(driver, settings)
     this.packets = new Map(driver.ids.map((id) => [id, { received: 0, sent: 0 }]))
     this.#onLeader(settings.tickTime, (time) => this.sessions.expireBefore(time))
     this.#onLeader(settings["znode.container.checkIntervalMs"], () => {

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net"
 
 /** The network between a client and a server. While it is silent or slow, bytes wait in order, as with TCP. */
-export class Link {
+export class ClientSocketLink {
   readonly #socket: Socket
   readonly #isSilent: () => boolean
   #unsent: Buffer[] = []

@@ -1,7 +1,7 @@
 import type { TxnAdmissionCheck } from "../../driver/served/ensemble.ts"
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { Znode } from "../../model/zookeeper/state.ts"
-import type { Host } from "../host.ts"
+import type { ServerHost } from "../host.ts"
 
 /** The model copies its table of nodes at each write. That suits locks and elections, and not a database. */
 const nodesMax = 10_000
@@ -16,7 +16,7 @@ function sizeOf(path: string, node: Znode | null | undefined): number {
 }
 
 /** Admits the transactions that keep the tree within its limits. */
-export function quota(host: Host, memory: number): TxnAdmissionCheck {
+export function createQuota(host: ServerHost, memory: number): TxnAdmissionCheck {
   let used = { count: 0, size: 0 }
   return ({ nodes }, { changes }) => {
     let { count, size } = used

@@ -3,9 +3,9 @@ import type { EnsembleDriver } from "../../driver/served/ensemble.ts"
 import type { ServedZkClient } from "../../model/zookeeper/served/state.ts"
 import { isServing } from "../../model/zookeeper/servers.ts"
 import type { SessionId } from "../../model/zookeeper/state.ts"
-import { Garbled } from "../../wire/garbled.ts"
-import type { Handshake } from "../../wire/zookeeper/server-requests.ts"
-import type { Connection } from "./connection.ts"
+import { DecodeError } from "../../wire/garbled.ts"
+import type { WireConnectRequest } from "../../wire/zookeeper/server-requests.ts"
+import type { EnsembleConnection } from "./connection.ts"
 import type { EnsembleSettings } from "./settings.ts"
 import { fromWire } from "./zxids.ts"
 
@@ -15,18 +15,18 @@ const sessionsMax = 10_000
 const unknownSession: SessionId = -1
 
 /** What the leader knows of a session, beside the model's tree. */
-export interface Lease {
+export interface SessionLease {
   readonly id: SessionId
   readonly password: Buffer
   readonly timeout: number
   /** Its latest connection. Only that one may write. */
-  readonly owner: Connection
+  readonly owner: EnsembleConnection
   lastHeard: number
 }
 
 /** The passwords and timeouts of sessions (`SessionTrackerImpl`). */
-export class Sessions {
-  readonly leases = new Map<SessionId, Lease>()
+export class SessionTracker {
+  readonly leases = new Map<SessionId, SessionLease>()
   readonly #driver: EnsembleDriver
   readonly #settings: EnsembleSettings
   #epoch = 1
@@ -37,18 +37,18 @@ export class Sessions {
   }
 
   /** Opens or resumes a session. Undefined if the server refuses the client without a word. */
-  open(owner: Connection, asked: Handshake): Lease | "expired" | undefined {
+  open(owner: EnsembleConnection, asked: WireConnectRequest): SessionLease | "expired" | undefined {
     const driver = this.#driver
     const isNew = asked.id === 0n
-    if (isNew && this.leases.size >= sessionsMax) throw new Garbled("the ensemble has its limit of 10,000 sessions")
+    if (isNew && this.leases.size >= sessionsMax) throw new DecodeError("the ensemble has its limit of 10,000 sessions")
     const known = this.leases.get(fromWire(Number(asked.id)))
     const resumed = known?.password.equals(asked.password) ? known.id : unknownSession
-    const answer = driver.connect(owner, isNew ? null : resumed, fromWire(asked.lastZxid))
-    if (answer?.kind !== "ConnectResponse") return answer && "expired"
+    const response = driver.connect(owner, isNew ? null : resumed, fromWire(asked.lastZxid))
+    if (response?.kind !== "ConnectResponse") return response && "expired"
     if (known?.owner.server === owner.server) known.owner.close()
     const { minSessionTimeout, maxSessionTimeout } = this.#settings
-    const lease: Lease = {
-      id: answer.session,
+    const lease: SessionLease = {
+      id: response.session,
       password: known?.password ?? randomBytes(16),
       timeout: Math.min(Math.max(asked.timeout, minSessionTimeout), maxSessionTimeout),
       owner,

@@ -19,19 +19,22 @@ export type EnsembleSettings = Readonly<Record<Name, number>>
 const names = Object.keys(table) as readonly Name[]
 
 /** Twenty ticks must fit into the 32 bits of a timeout. */
-const most = 100_000_000
+const valueMax = 100_000_000
 
 /** Container images write `tickTime` as ZOO_TICK_TIME or ZOOKEEPER_TICK_TIME. */
-const letters = (name: string): string => name.toLowerCase().replaceAll(/^zoo(keeper)?[._]|[._]/g, "")
+const normalizeName = (name: string): string => name.toLowerCase().replaceAll(/^zoo(keeper)?[._]|[._]/g, "")
 
 /** Like ZooKeeper, it accepts any other name. Those are `ignored`, and `log` gets a note about them. */
-export function settingsOf({ set = {}, log }: EnsembleOptions): { settings: EnsembleSettings; ignored: string[] } {
+export function parseEnsembleSettings({ set = {}, log }: EnsembleOptions): {
+  settings: EnsembleSettings
+  ignored: string[]
+} {
   const settings = Object.fromEntries(names.map((name) => [name, table[name].usual])) as Record<Name, number>
   const ignored: string[] = []
   for (const [written, given] of Object.entries(set)) {
-    const name = names.find((one) => letters(one) === letters(written))
+    const name = names.find((one) => normalizeName(one) === normalizeName(written))
     if (name === undefined) ignored.push(written)
-    else settings[name] = numberIn(`${given}`, written, table[name])
+    else settings[name] = parseNumber(`${given}`, written, table[name])
   }
   if (settings.minSessionTimeout === -1) settings.minSessionTimeout = 2 * settings.tickTime
   if (settings.maxSessionTimeout === -1) settings.maxSessionTimeout = 20 * settings.tickTime
@@ -42,8 +45,8 @@ export function settingsOf({ set = {}, log }: EnsembleOptions): { settings: Ense
   return { settings, ignored }
 }
 
-function numberIn(text: string, name: string, { usual, least }: (typeof table)[Name]): number {
+function parseNumber(text: string, name: string, { usual, least }: (typeof table)[Name]): number {
   const value = Number(text || Number.NaN)
-  if (value === usual || (Number.isInteger(value) && value >= least && value <= most)) return value
-  return refuse(`${name}: expected a whole number from ${least} to ${most}, found ${text || "nothing"}`)
+  if (value === usual || (Number.isInteger(value) && value >= least && value <= valueMax)) return value
+  return refuse(`${name}: expected a whole number from ${least} to ${valueMax}, found ${text || "nothing"}`)
 }

@@ -1,67 +1,67 @@
 import { checkOptions } from "../../support/validate.ts"
 import type { Address } from "../../wire/dial.ts"
-import { addressText } from "../../wire/url.ts"
+import { formatAddress } from "../../wire/url.ts"
 import { runFaultCommand } from "../faults/commands.ts"
 import { faultMethods, inject } from "../faults/target.ts"
-import { Triggers } from "../faults/triggers.ts"
+import { FaultTriggers } from "../faults/triggers.ts"
 import { ensembleSchema } from "../options.ts"
 import type { ListenerOptions } from "../types.ts"
 import { refuse } from "../usage.ts"
-import { Connection } from "./connection.ts"
+import { EnsembleConnection } from "./connection.ts"
 import { ensembleTarget } from "./faults.ts"
-import { Keeper } from "./keeper.ts"
-import { settingsOf } from "./settings.ts"
+import { EnsembleHost } from "./keeper.ts"
+import { parseEnsembleSettings } from "./settings.ts"
 import { ensembleStatus, storedNodes } from "./status.ts"
 import type { EnsembleFaults, EnsembleListener, EnsembleOptions, ServedEnsemble } from "./types.ts"
 
 /** If it fails, no port stays open. */
 export async function serveEnsemble(options: EnsembleOptions): Promise<ServedEnsemble> {
   checkOptions(ensembleSchema, options)
-  const { settings, ignored } = settingsOf(options)
-  const keeper = new Keeper(options, settings)
-  const target = ensembleTarget(keeper)
-  const triggers = new Triggers(target)
+  const { settings, ignored } = parseEnsembleSettings(options)
+  const ensemble = new EnsembleHost(options, settings)
+  const target = ensembleTarget(ensemble)
+  const triggers = new FaultTriggers(target)
   try {
-    const { close: _, ...main } = await openListener(keeper, "main", options)
+    const { close: _, ...main } = await openListener(ensemble, "main", options)
     const served: ServedEnsemble = {
       ...main,
       ...faultMethods<EnsembleFaults>(target),
       ignoredSettings: ignored,
       httpUrl: undefined,
-      listen: (name) => openListener(keeper, name, {}),
+      listen: (name) => openListener(ensemble, name, {}),
       at: (trigger, act) => triggers.arm(trigger, act),
-      watch: keeper.watchers.add,
+      watch: ensemble.watchers.add,
       inject: (name, ...args) => inject(target, name, args),
       run: (command) => runFaultCommand(target, triggers, command),
-      status: () => ({ ...ensembleStatus(keeper), triggers: triggers.statuses }),
-      nodes: () => storedNodes(keeper),
-      stopped: keeper.stopped,
-      stop: keeper.stop,
+      status: () => ({ ...ensembleStatus(ensemble), triggers: triggers.statuses }),
+      nodes: () => storedNodes(ensemble),
+      stopped: ensemble.stopped,
+      stop: ensemble.stop,
     }
     if (options.http === undefined) return served
     const { serveHttp } = await import("../http.ts")
     const routes = { "GET /nodes": () => [200, served.nodes()] as const }
-    return { ...served, httpUrl: await serveHttp(keeper, options, { served, routes, addresses: () => main.servers }) }
+    return { ...served, httpUrl: await serveHttp(ensemble, options, { served, routes, addresses: () => main.servers }) }
   } catch (error) {
-    await keeper.stop()
+    await ensemble.stop()
     throw error
   }
 }
 
-async function openListener(keeper: Keeper, name: string, options: ListenerOptions): Promise<EnsembleListener> {
-  if (keeper.listeners.has(name)) refuse(`there is already a listener called ${name}`)
-  keeper.listeners.add(name)
+async function openListener(ensemble: EnsembleHost, name: string, options: ListenerOptions): Promise<EnsembleListener> {
+  if (ensemble.listeners.has(name)) refuse(`there is already a listener called ${name}`)
+  ensemble.listeners.add(name)
   const addresses = new Map<number, Address>()
-  const { close } = await keeper.bound.bindEach(keeper.driver.ids, options, addresses, (server, socket) =>
-    new Connection(keeper, name, server, socket).open(),
+  const { close } = await ensemble.bound.bindEach(ensemble.driver.ids, options, addresses, (server, socket) =>
+    new EnsembleConnection(ensemble, name, server, socket).open(),
   )
-  const servers = [...addresses.values()].map(addressText)
+  const servers = [...addresses.values()].map(formatAddress)
   return {
     servers,
     connectString: servers.join(),
     url: `zookeeper://${servers.join()}`,
     close() {
-      keeper.listeners.delete(name)
+      ensemble.listeners.delete(name)
       return close()
     },
   }

@@ -1,19 +1,19 @@
 import { contentOf } from "../../model/zookeeper/served/nodes.ts"
 import type { ZkServer } from "../../model/zookeeper/state.ts"
 import { groupBy } from "../../support/collections.ts"
-import type { Keeper } from "./keeper.ts"
+import type { EnsembleHost } from "./keeper.ts"
 import type { EnsembleStatus, SessionStatus, StoredNode } from "./types.ts"
-import { inHex } from "./zxids.ts"
+import { formatZxid } from "./zxids.ts"
 
 const roles = { leading: "leader", following: "follower", looking: "looking" } as const
 
 export const roleOf = ({ up, role }: ZkServer): EnsembleStatus["servers"][number] => (up ? roles[role] : "down")
 
-export function ensembleStatus({ driver, sessions, active }: Keeper): Omit<EnsembleStatus, "triggers"> {
+export function ensembleStatus({ driver, sessions, active }: EnsembleHost): Omit<EnsembleStatus, "triggers"> {
   const { nodes } = driver.tree
   const owned = groupBy(Object.keys(nodes), (path) => nodes[path]?.ephemeralOwner)
   const leases = [...sessions.leases.values()].map(({ id, timeout, owner }): [string, SessionStatus] => [
-    inHex(id),
+    formatZxid(id),
     {
       timeoutMs: timeout,
       listener: owner.listener,
@@ -28,11 +28,11 @@ export function ensembleStatus({ driver, sessions, active }: Keeper): Omit<Ensem
   }
 }
 
-export const storedNodes = ({ driver }: Keeper): Record<string, StoredNode> =>
+export const storedNodes = ({ driver }: EnsembleHost): Record<string, StoredNode> =>
   Object.fromEntries(
     Object.entries(driver.tree.nodes).map(([path, node]) => {
       const { bytes } = contentOf(node)
-      const owner = node.ephemeralOwner === null ? null : inHex(node.ephemeralOwner)
+      const owner = node.ephemeralOwner === null ? null : formatZxid(node.ephemeralOwner)
       return [path, { data: bytes && Buffer.from(bytes).toString(), version: node.version, owner }]
     }),
   )

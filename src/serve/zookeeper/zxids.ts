@@ -7,4 +7,4 @@ export const toWire = (of: Zxid): number => epochOf(of) * 2 ** 32 + counterOf(of
 
 export const fromWire = (of: number): Zxid => zxid(Math.floor(of / 2 ** 32), of % 2 ** 32)
 
-export const inHex = (of: Zxid): string => hex(toWire(of))
+export const formatZxid = (of: Zxid): string => hex(toWire(of))

@@ -12,7 +12,7 @@ export interface KeyStore {
 export type StoreFormat = "PEM" | "JKS" | "JCEKS" | "PKCS12"
 
 /** The content decides, because a `.jks` from Java 9 on is PKCS12. */
-export function formatOf(bytes: Buffer): StoreFormat | undefined {
+export function detectFormat(bytes: Buffer): StoreFormat | undefined {
   const start = bytes.toString("hex", 0, 4)
   if (start === "feedfeed") return "JKS"
   if (start === "cececece") return "JCEKS"
@@ -30,7 +30,7 @@ function readPem(bytes: Buffer): KeyStore {
     blocks
       .filter(([, name]) => name?.endsWith(label))
       .map(([whole, name, body = ""]) =>
-        body.includes("Proc-Type:") ? whole : `-----BEGIN ${name}-----\n${wrapped(body)}\n-----END ${name}-----\n`,
+        body.includes("Proc-Type:") ? whole : `-----BEGIN ${name}-----\n${wrapBase64(body)}\n-----END ${name}-----\n`,
       )
   const [key] = labelled("PRIVATE KEY")
   return {
@@ -39,11 +39,11 @@ function readPem(bytes: Buffer): KeyStore {
   }
 }
 
-const wrapped = (base64: string): string => base64.replaceAll(/\\n|\s/g, "").replaceAll(/.{64}(?=.)/g, "$&\n")
+const wrapBase64 = (base64: string): string => base64.replaceAll(/\\n|\s/g, "").replaceAll(/.{64}(?=.)/g, "$&\n")
 
 const keyFrom = (pkcs8: Buffer): KeyObject => createPrivateKey({ key: pkcs8, format: "der", type: "pkcs8" })
 
-const bytesOf = (value: forge.asn1.Asn1): Buffer => Buffer.from(forge.asn1.toDer(value).getBytes(), "latin1")
+const encodeDer = (value: forge.asn1.Asn1): Buffer => Buffer.from(forge.asn1.toDer(value).getBytes(), "latin1")
 
 /** Node reads no PKCS12 without a key, and none with the old ciphers of Java 8. */
 function readPkcs12(bytes: Buffer, password = ""): KeyStore {
@@ -55,8 +55,8 @@ function readPkcs12(bytes: Buffer, password = ""): KeyStore {
   return {
     certificates: bags
       .filter(({ type }) => type === pki.oids.certBag)
-      .map((bag) => new X509Certificate(bytesOf(bag.cert ? pki.certificateToAsn1(bag.cert) : bag.asn1))),
-    key: () => key && keyFrom(bytesOf(key.key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(key.key)) : key.asn1)),
+      .map((bag) => new X509Certificate(encodeDer(bag.cert ? pki.certificateToAsn1(bag.cert) : bag.asn1))),
+    key: () => key && keyFrom(encodeDer(key.key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(key.key)) : key.asn1)),
   }
 }
 
@@ -76,11 +76,11 @@ function readJks(bytes: Buffer): KeyStore {
       certificates.push(new X509Certificate(field("int32")))
     }
   }
-  return { certificates, key: (password = "") => keys[0] && keyFrom(decrypted(keys[0], password)) }
+  return { certificates, key: (password = "") => keys[0] && keyFrom(decryptJksKey(keys[0], password)) }
 }
 
 /** JKS keeps a salt, the key XOR a chain of SHA-1 digests, and a checksum. With a wrong password, the result is no key. */
-function decrypted(info: Buffer, password: string): Buffer {
+function decryptJksKey(info: Buffer, password: string): Buffer {
   const [, octets] = forge.asn1.fromDer(info.toString("latin1")).value as readonly forge.asn1.Asn1[]
   const data = Buffer.from(String(octets?.value), "latin1")
   const secret = Buffer.from(password, "utf16le").swap16()

@@ -3,18 +3,18 @@ import { inspect } from "node:util"
 import { describe, expect, test } from "vitest"
 import { fileIn, toyRoot } from "../../../test/toy-io.ts"
 import { QuorateError } from "../../support/errors.ts"
-import { type AccessRead, readAccess } from "./read-access.ts"
-import type { Environment } from "./settings.ts"
+import { type ClientSecurityWithNotes, readAccess } from "./read-access.ts"
+import type { EnvironmentVariables } from "./settings.ts"
 
 const file = fileIn(toyRoot(), "client.properties", "")
 
-function read(text: string | Buffer, environment: Environment = {}): AccessRead {
+function read(text: string | Buffer, environment: EnvironmentVariables = {}): ClientSecurityWithNotes {
   writeFileSync(file, text)
   return readAccess("kafka", file, environment)
 }
 
 /** The user and the password that PLAIN would send. */
-async function sent({ access }: AccessRead): Promise<readonly string[]> {
+async function sent({ access }: ClientSecurityWithNotes): Promise<readonly string[]> {
   let token = ""
   await access.sasl?.logIn(async (bytes) => {
     token = String(bytes)
@@ -90,7 +90,7 @@ describe("no secret is shown", () => {
     [`${ssl}ssl.key.pem=-----BEGIN PRIVATE KEY----- hunter2 -----END PRIVATE KEY-----`, "key cannot be read"],
     [`${ssl}ssl.ca.pem=-----BEGIN CERTIFICATE----- hunter2 -----END CERTIFICATE-----`, "this PEM cannot be read"],
     ["sasl.password=hunter2\0", "found a binary file"],
-  ])("by the mistake in %j", (text, says) => {
+  ])("by the mistake in %j", (text, message) => {
     let error: unknown
     try {
       read(text)
@@ -98,7 +98,7 @@ describe("no secret is shown", () => {
       error = thrown
     }
     expect(error).toBeInstanceOf(QuorateError)
-    expect(String(error)).toContain(says)
+    expect(String(error)).toContain(message)
     expect(everything(error)).not.toContain("hunter2")
   })
 })

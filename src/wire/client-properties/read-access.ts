@@ -1,10 +1,10 @@
-import type { Access } from "../access.ts"
-import { saslOf } from "./credentials.ts"
-import { type ClientProperties, ClientSettings, type Environment } from "./settings.ts"
-import { tlsOf } from "./tls.ts"
+import type { ClientSecurity } from "../access.ts"
+import { readSasl } from "./credentials.ts"
+import { type ClientProperties, ClientSettings, type EnvironmentVariables } from "./settings.ts"
+import { readTls } from "./tls.ts"
 
-export interface AccessRead {
-  readonly access: Access
+export interface ClientSecurityWithNotes {
+  readonly access: ClientSecurity
   /** Sentences for a report. They name keys, and no values. */
   readonly notes: readonly string[]
 }
@@ -15,16 +15,16 @@ const protocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"]
 export function readAccess(
   system: "kafka" | "zookeeper",
   properties: ClientProperties = {},
-  environment: Environment = process.env,
-): AccessRead {
+  environment: EnvironmentVariables = process.env,
+): ClientSecurityWithNotes {
   // The variables are named after Kafka, and must not turn on TLS for ZooKeeper.
   const settings = new ClientSettings(properties, system === "kafka" ? environment : {})
   const protocol = settings.get("security.protocol")?.toUpperCase() ?? "PLAINTEXT"
   const allowed = protocols.filter((one) => system === "kafka" || !one.startsWith("SASL"))
-  if (!allowed.includes(protocol)) throw settings.mistake("security.protocol", `expected one of ${allowed.join(", ")}`)
+  if (!allowed.includes(protocol)) throw settings.errorAt("security.protocol", `expected one of ${allowed.join(", ")}`)
   const access = {
-    tls: protocol.endsWith("SSL") ? tlsOf(settings) : undefined,
-    sasl: protocol.startsWith("SASL") ? saslOf(settings) : undefined,
+    tls: protocol.endsWith("SSL") ? readTls(settings) : undefined,
+    sasl: protocol.startsWith("SASL") ? readSasl(settings) : undefined,
   }
   return { access, notes: settings.notes() }
 }

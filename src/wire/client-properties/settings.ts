@@ -8,7 +8,7 @@ import { parseJavaProperties, splitPropertyEntries } from "../../support/java-pr
 /** The path of a `client.properties`, or its settings. */
 export type ClientProperties = string | Readonly<Record<string, string>>
 
-export type Environment = Readonly<Record<string, string | undefined>>
+export type EnvironmentVariables = Readonly<Record<string, string | undefined>>
 
 interface Entry {
   readonly value: string
@@ -29,12 +29,12 @@ export class ClientSettings {
   /** The folder of the file. */
   readonly folder: string
   readonly #entries: ReadonlyMap<string, Entry>
-  readonly #environment: Environment
+  readonly #environment: EnvironmentVariables
   readonly #used = new Set<string>()
 
-  constructor(properties: ClientProperties, environment: Environment) {
+  constructor(properties: ClientProperties, environment: EnvironmentVariables) {
     this.folder = typeof properties === "string" ? dirname(properties) : "."
-    this.#entries = typeof properties === "string" ? entriesOfFile(properties) : entriesOfRecord(properties)
+    this.#entries = typeof properties === "string" ? readEntries(properties) : entriesOfRecord(properties)
     this.#environment = environment
   }
 
@@ -43,7 +43,7 @@ export class ClientSettings {
     this.#used.add(key)
     const value = this.#entries.get(key)?.value ?? this.#environment[variableOf(key)]
     if (this.#entries.has("config.providers") && /\$\{\w+:.*\}/.test(value ?? ""))
-      throw this.mistake(key, `config providers are not run. Write the value here, or set ${variableOf(key)} instead`)
+      throw this.errorAt(key, `config providers are not run. Write the value here, or set ${variableOf(key)} instead`)
     return value
   }
 
@@ -56,9 +56,9 @@ export class ClientSettings {
     return keys.find((key) => this.#entries.get(key)?.value) ?? keys.find((key) => this.#environment[variableOf(key)])
   }
 
-  mistake(key: string, says: string): QuorateError {
+  errorAt(key: string, message: string): QuorateError {
     const place = this.#entries.get(key)?.place
-    return new QuorateError("USAGE", `${place === undefined ? variableOf(key) : `${place}: ${key}`}: ${says}`)
+    return new QuorateError("USAGE", `${place === undefined ? variableOf(key) : `${place}: ${key}`}: ${message}`)
   }
 
   /** Names the variables that were used, and the keys that were not. */
@@ -80,8 +80,8 @@ function entriesOfRecord(record: Readonly<Record<string, string>>): ReadonlyMap<
   return new Map(given.map(([key, value]) => [key, { value: String(value), place: "clientProperties" }]))
 }
 
-function entriesOfFile(file: string): ReadonlyMap<string, Entry> {
-  const text = textIn(smallFile(file, (says) => new QuorateError("FILE", `${file}: ${says}`)))
+function readEntries(file: string): ReadonlyMap<string, Entry> {
+  const text = decodeText(readSmallFile(file, (message) => new QuorateError("FILE", `${file}: ${message}`)))
   if (text === undefined) throw new QuorateError("FILE", `${file}: expected client properties, found a binary file`)
   const lines = new Map(splitPropertyEntries(text).map((entry) => [entry.line, entry.text]))
   return new Map(
@@ -93,22 +93,22 @@ function entriesOfFile(file: string): ReadonlyMap<string, Entry> {
 }
 
 /** UTF-8, UTF-16, or else Latin-1 as in Java. */
-function textIn(bytes: Buffer): string | undefined {
+function decodeText(bytes: Buffer): string | undefined {
   for (const decoded of [decode(bytes), decode(Buffer.from(bytes.toString("latin1")))])
     if ("text" in decoded) return decoded.text
   return undefined
 }
 
-const megabytesMost = 4
+const megabytesMax = 4
 
 /** Reads a file or a pipe. The error has no path in it, because a malformed line may put a secret there. */
-export function smallFile(path: string, mistake: (says: string) => Error): Buffer {
-  let says = `expected a file of at most ${megabytesMost} MB`
+export function readSmallFile(path: string, newError: (message: string) => Error): Buffer {
+  let message = `expected a file of at most ${megabytesMax} MB`
   try {
     const stat = statSync(path)
-    if (stat.isFIFO() || (stat.isFile() && stat.size <= megabytesMost * 2 ** 20)) return readFileSync(path)
+    if (stat.isFIFO() || (stat.isFile() && stat.size <= megabytesMax * 2 ** 20)) return readFileSync(path)
   } catch (error) {
-    says = describeFileError(error, "the file cannot be read")
+    message = describeFileError(error, "the file cannot be read")
   }
-  throw mistake(says)
+  throw newError(message)
 }

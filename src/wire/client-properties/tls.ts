@@ -2,9 +2,9 @@ import type { KeyObject, X509Certificate } from "node:crypto"
 import { existsSync, readdirSync, statSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { createSecureContext, type SecureContextOptions } from "node:tls"
-import type { Tls } from "../dial.ts"
-import { formatOf, type KeyStore, storeReaders } from "./key-store.ts"
-import { type ClientSettings, smallFile } from "./settings.ts"
+import type { TlsSettings } from "../dial.ts"
+import { detectFormat, type KeyStore, storeReaders } from "./key-store.ts"
+import { type ClientSettings, readSmallFile } from "./settings.ts"
 
 /** The keys of Java's client come first, and then those of librdkafka. */
 const keys = {
@@ -14,8 +14,8 @@ const keys = {
 } as const
 
 /** Whom the client trusts, and its own certificate if it has one. */
-export function tlsOf(settings: ClientSettings): Tls {
-  const options = { ...trustOf(settings), ...identityOf(settings) }
+export function readTls(settings: ClientSettings): TlsSettings {
+  const options = { ...readTrustStore(settings), ...readIdentity(settings) }
   const algorithm = settings.written("ssl.endpoint.identification.algorithm")?.toLowerCase()
   try {
     return {
@@ -25,62 +25,62 @@ export function tlsOf(settings: ClientSettings): Tls {
     }
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    throw settings.mistake("security.protocol", `TLS rejects the key or a certificate (${code})`)
+    throw settings.errorAt("security.protocol", `TLS rejects the key or a certificate (${code})`)
   }
 }
 
 /** Without a setting, Node's own list of authorities applies. */
-function trustOf(settings: ClientSettings): SecureContextOptions {
+function readTrustStore(settings: ClientSettings): SecureContextOptions {
   const name = settings.firstOf(...keys.trusted)
   if (name === undefined || settings.get(name) === "probe") return {}
-  const { certificates } = storeAt(name, settings)
-  if (certificates.length === 0) throw settings.mistake(name, "expected a certificate, found none")
+  const { certificates } = readStore(name, settings)
+  if (certificates.length === 0) throw settings.errorAt(name, "expected a certificate, found none")
   return { ca: certificates.map(String) }
 }
 
-function identityOf(settings: ClientSettings): SecureContextOptions {
+function readIdentity(settings: ClientSettings): SecureContextOptions {
   const name = settings.firstOf(...keys.key)
   const chainName = settings.firstOf(...keys.chain)
   if (name === undefined && chainName !== undefined)
-    throw settings.mistake(chainName, "expected its key too, in ssl.keystore.key or ssl.key.location")
+    throw settings.errorAt(chainName, "expected its key too, in ssl.keystore.key or ssl.key.location")
   if (name === undefined) return {}
-  const store = storeAt(name, settings)
-  const key = keyIn(store, name, settings)
-  const { certificates } = chainName === undefined ? store : storeAt(chainName, settings)
+  const store = readStore(name, settings)
+  const key = readKey(store, name, settings)
+  const { certificates } = chainName === undefined ? store : readStore(chainName, settings)
   const own = certificates.find((one) => one.checkPrivateKey(key))
-  if (own === undefined) throw settings.mistake(chainName ?? name, "expected a certificate for the key, found none")
-  return { key: key.export({ type: "pkcs8", format: "pem" }), cert: chainFrom(own, certificates).join("") }
+  if (own === undefined) throw settings.errorAt(chainName ?? name, "expected a certificate for the key, found none")
+  return { key: key.export({ type: "pkcs8", format: "pem" }), cert: buildChain(own, certificates).join("") }
 }
 
 /** A store may hold other certificates too, in any order. */
-function chainFrom(first: X509Certificate, all: readonly X509Certificate[]): readonly X509Certificate[] {
+function buildChain(first: X509Certificate, all: readonly X509Certificate[]): readonly X509Certificate[] {
   const others = all.filter(({ fingerprint256 }) => fingerprint256 !== first.fingerprint256)
   const issuer = others.find((one) => first.checkIssued(one))
-  return issuer === undefined ? [first] : [first, ...chainFrom(issuer, others)]
+  return issuer === undefined ? [first] : [first, ...buildChain(issuer, others)]
 }
 
-function keyIn(store: KeyStore, name: string, settings: ClientSettings): KeyObject {
+function readKey(store: KeyStore, name: string, settings: ClientSettings): KeyObject {
   let key: KeyObject | undefined
   try {
     key = store.key(settings.get("ssl.key.password") ?? settings.get("ssl.keystore.password"))
   } catch {
-    throw settings.mistake(name, "the private key cannot be read. Check ssl.key.password")
+    throw settings.errorAt(name, "the private key cannot be read. Check ssl.key.password")
   }
-  if (key === undefined) throw settings.mistake(name, "expected a private key, found none")
+  if (key === undefined) throw settings.errorAt(name, "expected a private key, found none")
   return key
 }
 
 const convert = "keytool -importkeystore -srckeystore FILE -destkeystore store.p12 -deststoretype PKCS12"
 
 /** The store in a setting, or in the file that it names. */
-function storeAt(name: string, settings: ClientSettings): KeyStore {
-  const bytes = name.endsWith(".location") ? fileAt(name, settings) : Buffer.from(settings.get(name) ?? "")
+function readStore(name: string, settings: ClientSettings): KeyStore {
+  const bytes = name.endsWith(".location") ? readLocation(name, settings) : Buffer.from(settings.get(name) ?? "")
   const family = /^ssl\.(trust|key)store/.exec(name)?.[0]
   // The type counts as used, although the content decides.
   if (family !== undefined) settings.get(`${family}.type`)
-  const format = formatOf(bytes)
+  const format = detectFormat(bytes)
   if (format === undefined || format === "JCEKS")
-    throw settings.mistake(
+    throw settings.errorAt(
       name,
       `expected PEM, PKCS12 or JKS. To convert another type of Java keystore, run: ${convert}`,
     )
@@ -89,15 +89,15 @@ function storeAt(name: string, settings: ClientSettings): KeyStore {
     return storeReaders[format](bytes, password)
   } catch {
     const hint = `. Check ${family ?? "ssl.truststore"}.password, or convert it to PEM: openssl pkcs12 -in FILE -out store.pem`
-    throw settings.mistake(name, `this ${format} cannot be read${format === "PKCS12" ? hint : ""}`)
+    throw settings.errorAt(name, `this ${format} cannot be read${format === "PKCS12" ? hint : ""}`)
   }
 }
 
 /** A relative path begins in the working directory as in Kafka, or else beside the settings. A folder holds PEM files. */
-function fileAt(name: string, settings: ClientSettings): Buffer {
+function readLocation(name: string, settings: ClientSettings): Buffer {
   const written = settings.get(name) ?? ""
   const path = existsSync(written) ? written : resolve(settings.folder, written)
-  const read = (file: string): Buffer => smallFile(file, (says) => settings.mistake(name, says))
+  const read = (file: string): Buffer => readSmallFile(file, (message) => settings.errorAt(name, message))
   if (!existsSync(path) || !statSync(path).isDirectory()) return read(path)
   const files = readdirSync(path).map((file) => join(path, file))
   return Buffer.concat(files.filter((file) => /\.(pem|crt|\d)$/.test(file) && existsSync(file)).map(read))

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { addressText, parseUrl } from "../url.ts"
-import { addressesOf } from "./addresses.ts"
+import { formatAddress, parseUrl } from "../url.ts"
+import { resolveAddresses } from "./addresses.ts"
 
 const at = (list: string) => parseUrl(`kafka://${list}`).addresses
 
@@ -14,6 +14,6 @@ test.each([
   ["a:1,b:2", "a:1", true, "a:1,b:2", ""],
 ])("brokers that advertise %s, with the URL %s and advertised addresses allowed: %s", (all, url, allow, used, left) => {
   const brokers = at(all).map((address, nodeId) => ({ ...address, nodeId }))
-  const { addresses, missing } = addressesOf(brokers, at(url), allow)
-  expect([[...addresses.values()].map(addressText).join(), missing.map(addressText).join()]).toEqual([used, left])
+  const { addresses, missing } = resolveAddresses(brokers, at(url), allow)
+  expect([[...addresses.values()].map(formatAddress).join(), missing.map(formatAddress).join()]).toEqual([used, left])
 })

@@ -1,7 +1,7 @@
 import { QuorateError } from "../../support/errors.ts"
 import type { Address } from "../dial.ts"
-import { addressText } from "../url.ts"
-import type { Greeting } from "./bootstrap.ts"
+import { formatAddress } from "../url.ts"
+import type { BootstrapResult } from "./bootstrap.ts"
 
 type Advertised = Address & { readonly nodeId: number }
 
@@ -16,7 +16,7 @@ function isSame(a: Address, b: Address): boolean {
  * Finds each broker among the addresses that the user gave. Brokers in containers advertise names that only their own network
  * knows, so a single broker is at the given address, and one of several is at the given address with its port.
  */
-export function addressesOf(
+export function resolveAddresses(
   brokers: readonly Advertised[],
   given: readonly Address[],
   allowAdvertised: boolean,
@@ -39,11 +39,11 @@ export function addressesOf(
 }
 
 /** All addresses of a URL must lead to one cluster. */
-export function refuseStrangers(greetings: readonly Greeting[]): void {
-  const stranger = greetings.find(({ metadata }) => metadata.clusterId !== greetings[0]?.metadata.clusterId)
+export function requireOneCluster(bootstraps: readonly BootstrapResult[]): void {
+  const stranger = bootstraps.find(({ metadata }) => metadata.clusterId !== bootstraps[0]?.metadata.clusterId)
   if (stranger !== undefined)
     throw new QuorateError(
       "USAGE",
-      `${addressText(stranger.address)} belongs to a different cluster than the first address`,
+      `${formatAddress(stranger.address)} belongs to a different cluster than the first address`,
     )
 }

@@ -1,26 +1,26 @@
 import { type ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { Garbled, inPart, type Room, within } from "../garbled.ts"
-import type { Field, Fields } from "./fields.ts"
+import { type DecodeBudget, DecodeError, decodePart, prefixError } from "../garbled.ts"
+import type { WireField, WireFields } from "./fields.ts"
 
 /** How a message lies on the wire. */
-export interface Encoding {
+export interface MessageEncoding {
   readonly version: number
   readonly isFlexible: boolean
 }
 
-export type Struct = { readonly [name: string]: unknown }
+export type MessageStruct = { readonly [name: string]: unknown }
 
 /** The fields of a struct in one version. */
 interface Layout {
   /** Those that it always has, in their order. */
-  readonly untagged: readonly { readonly name: string; readonly field: Field<unknown> }[]
+  readonly untagged: readonly { readonly name: string; readonly field: WireField<unknown> }[]
   readonly tagged: Layout["untagged"]
-  readonly fallbacks: Struct
+  readonly fallbacks: MessageStruct
 }
 
-const layouts = new WeakMap<Fields, Layout[]>()
+const layouts = new WeakMap<WireFields, Layout[]>()
 
-function layoutOf(fields: Fields, { version }: Encoding): Layout {
+function layoutOf(fields: WireFields, { version }: MessageEncoding): Layout {
   const known = layouts.get(fields) ?? []
   if (known[version] !== undefined) return known[version]
   const present = Object.entries(fields).flatMap(([name, field]) => (field.isIn(version) ? { name, field } : []))
@@ -34,19 +34,24 @@ function layoutOf(fields: Fields, { version }: Encoding): Layout {
 }
 
 /** A header ends with tagged fields, of which we know none. */
-export const headerTags: Fields = {}
+export const headerTags: WireFields = {}
 
 /** A length of -1 means null. A flexible version adds 1 to each length. */
-function writeLength(to: ByteWriter, { type }: Field<unknown>, length: number, { isFlexible }: Encoding): void {
+function writeLength(
+  to: ByteWriter,
+  { type }: WireField<unknown>,
+  length: number,
+  { isFlexible }: MessageEncoding,
+): void {
   if (isFlexible) to.varint(length + 1)
   else to.number(type.kind === "string" ? "int16" : "int32", length)
 }
 
-function readLength(from: ByteReader, { type }: Field<unknown>, { isFlexible }: Encoding): number {
+function readLength(from: ByteReader, { type }: WireField<unknown>, { isFlexible }: MessageEncoding): number {
   return isFlexible ? from.varint() - 1 : from.number(type.kind === "string" ? "int16" : "int32")
 }
 
-function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: Encoding): void {
+function write(to: ByteWriter, field: WireField<unknown>, value: unknown, encoding: MessageEncoding): void {
   const { type } = field
   switch (type.kind) {
     case "bigint":
@@ -70,7 +75,7 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
     }
     case "struct":
       if (field.isNullable) to.number("int8", value === null ? -1 : 1)
-      if (value !== null) writeStruct(to, type.fields, value as Struct, encoding)
+      if (value !== null) writeStruct(to, type.fields, value as MessageStruct, encoding)
       break
     default:
       to.number(type.kind === "bool" ? "int8" : type.kind, Number(value))
@@ -78,7 +83,12 @@ function write(to: ByteWriter, field: Field<unknown>, value: unknown, encoding: 
 }
 
 /** Writes the fields that a version has. A field that is not given gets its fallback. */
-export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, encoding: Encoding): void {
+export function writeStruct(
+  to: ByteWriter,
+  fields: WireFields,
+  struct: MessageStruct,
+  encoding: MessageEncoding,
+): void {
   const { untagged, tagged } = layoutOf(fields, encoding)
   for (const { name, field } of untagged) {
     const value = struct[name]
@@ -96,11 +106,11 @@ export function writeStruct(to: ByteWriter, fields: Fields, struct: Struct, enco
 }
 
 /** How a message lies on the wire, and the memory that is left for it. */
-export interface Reading extends Encoding {
-  readonly room: Room
+export interface DecodeContext extends MessageEncoding {
+  readonly budget: DecodeBudget
 }
 
-function read(from: ByteReader, field: Field<unknown>, reading: Reading): unknown {
+function read(from: ByteReader, field: WireField<unknown>, reading: DecodeContext): unknown {
   const { type } = field
   switch (type.kind) {
     case "bigint":
@@ -124,35 +134,41 @@ function read(from: ByteReader, field: Field<unknown>, reading: Reading): unknow
 }
 
 /** Reads a field that begins with its length. */
-function readSized(from: ByteReader, field: Field<unknown>, reading: Reading): unknown {
+function readSized(from: ByteReader, field: WireField<unknown>, reading: DecodeContext): unknown {
   const { type } = field
   const length = readLength(from, field, reading)
   if (length === -1 && field.isNullable) return field.fallback
-  if (length === -1) throw new Garbled("it is null, which the protocol does not allow")
+  if (length === -1) throw new DecodeError("it is null, which the protocol does not allow")
   if (type.kind !== "array") return type.kind === "string" ? from.utf8(length) : from.bytes(length)
-  if (length > from.left) throw new Garbled(`it announces ${length} entries, which is more than the bytes that follow`)
-  return reading.room.list(length, () => read(from, type.items, reading))
+  if (length > from.left)
+    throw new DecodeError(`it announces ${length} entries, which is more than the bytes that follow`)
+  return reading.budget.list(length, () => read(from, type.items, reading))
 }
 
 /** Reads a struct. A field that the version lacks gets its fallback, and an unknown tag is skipped. */
-export function readStruct(from: ByteReader, fields: Fields, reading: Reading): Struct {
+export function readStruct(from: ByteReader, fields: WireFields, reading: DecodeContext): MessageStruct {
   const { untagged, tagged, fallbacks } = layoutOf(fields, reading)
   const struct = { ...fallbacks }
   for (const { name, field } of untagged)
     try {
       struct[name] = read(from, field, reading)
     } catch (error) {
-      throw inPart(name, error)
+      throw prefixError(name, error)
     }
-  if (reading.isFlexible) within("tagged fields", () => readTags(from, tagged, reading, struct))
+  if (reading.isFlexible) decodePart("tagged fields", () => readTags(from, tagged, reading, struct))
   return struct
 }
 
-function readTags(from: ByteReader, tagged: Layout["tagged"], reading: Reading, struct: Record<string, unknown>): void {
-  reading.room.list(from.varint(), () => {
+function readTags(
+  from: ByteReader,
+  tagged: Layout["tagged"],
+  reading: DecodeContext,
+  struct: Record<string, unknown>,
+): void {
+  reading.budget.list(from.varint(), () => {
     const tag = from.varint()
     const bytes = from.bytes(from.varint())
     for (const { name, field } of tagged)
-      if (field.tag === tag) struct[name] = within(name, () => readAll(bytes, (part) => read(part, field, reading)))
+      if (field.tag === tag) struct[name] = decodePart(name, () => readAll(bytes, (part) => read(part, field, reading)))
   })
 }

@@ -1,22 +1,22 @@
-import type { Access } from "../access.ts"
+import type { ClientSecurity } from "../access.ts"
 import type { Address } from "../dial.ts"
-import { asTrouble, type Trouble } from "../trouble.ts"
-import type { Channel } from "./channel.ts"
+import { asConnectionError, type ConnectionError } from "../trouble.ts"
+import type { KafkaChannel } from "./channel.ts"
 import { logIn } from "./log-in.ts"
-import type { Answers, Api, Requests } from "./messages.ts"
-import { commonVersions, type Negotiated, negotiate, type Offered } from "./negotiation.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "./messages.ts"
+import { commonVersions, type NegotiatedChannel, negotiate, type OfferedVersions } from "./negotiation.ts"
 import { loadZstd } from "./records/zstd.ts"
 
 /**
  * Kafka's names for a response that does not come. With the first two the request never left. With the others it did, and nobody
  * knows what became of it.
  */
-export type Silence = "BROKER_NOT_AVAILABLE" | "UNSUPPORTED_VERSION" | "NETWORK_EXCEPTION" | "REQUEST_TIMED_OUT"
+export type NoResponseError = "BROKER_NOT_AVAILABLE" | "UNSUPPORTED_VERSION" | "NETWORK_EXCEPTION" | "REQUEST_TIMED_OUT"
 
-export interface OpenOptions {
+export interface KafkaConnectOptions {
   /** In milliseconds, for each step: connecting, ApiVersions, each request of SASL, and each call that names no other. */
   readonly timeout?: number | undefined
-  readonly access?: Access | undefined
+  readonly access?: ClientSecurity | undefined
 }
 
 export interface CallOptions {
@@ -31,9 +31,9 @@ export interface CallOptions {
 }
 
 /** A connection to one broker that hides nothing: it sends each request once, and returns the whole response. */
-export class Connection {
-  readonly offered: Offered
-  readonly #channel: Channel
+export class KafkaConnection {
+  readonly offered: OfferedVersions
+  readonly #channel: KafkaChannel
   readonly #timeout: number
   readonly #openedAt = performance.now()
   #lifetime = Number.POSITIVE_INFINITY
@@ -41,17 +41,20 @@ export class Connection {
   #mutedUntil = 0
   #lastCall: Promise<unknown> = Promise.resolve()
 
-  private constructor({ channel, offered }: Negotiated, timeout: number) {
+  private constructor({ channel, offered }: NegotiatedChannel, timeout: number) {
     this.offered = offered
     this.#channel = channel
     this.#timeout = timeout
   }
 
-  /** Connects, reads the versions of the broker, and logs in. Throws `Trouble`. */
-  static async open(address: Address, { timeout = 3000, access = {} }: OpenOptions = {}): Promise<Connection> {
+  /** Connects, reads the versions of the broker, and logs in. Throws `ConnectionError`. */
+  static async open(
+    address: Address,
+    { timeout = 3000, access = {} }: KafkaConnectOptions = {},
+  ): Promise<KafkaConnection> {
     await loadZstd()
     const negotiated = await negotiate(address, { timeout, tls: access.tls })
-    const connection = new Connection(negotiated, timeout)
+    const connection = new KafkaConnection(negotiated, timeout)
     try {
       if (access.sasl !== undefined) connection.#lifetime = await logIn(negotiated, access.sasl, timeout)
     } catch (error) {
@@ -66,8 +69,8 @@ export class Connection {
   }
 
   /** Why the connection has ended, and so why a call got no response. */
-  get trouble(): Trouble | undefined {
-    return this.#channel.socket.trouble
+  get failure(): ConnectionError | undefined {
+    return this.#channel.socket.failure
   }
 
   /** The share of the login's lifetime that has passed. From 1 on, a broker closes the connection at the next request (KIP-368). */
@@ -107,24 +110,28 @@ export class Connection {
   }
 
   /** Closes the connection if no response comes in time, so that none can come later. */
-  async call<A extends Api>(api: A, request: Requests[A], options: CallOptions = {}): Promise<Answers[A] | Silence> {
+  async call<A extends Api>(
+    api: A,
+    request: KafkaRequests[A],
+    options: CallOptions = {},
+  ): Promise<KafkaResponses[A] | NoResponseError> {
     const version = options.version ?? this.versionOf(api, options.maxVersion)
     if (version === undefined) return "UNSUPPORTED_VERSION"
     if (!this.isOpen) return "BROKER_NOT_AVAILABLE"
     try {
       const asked = this.#channel.ask(api, version, request, options.timeout ?? this.#timeout, options.onSurplus)
       this.#lastCall = asked
-      const answer = await asked
+      const response = await asked
       this.#usedAt = performance.now()
-      this.#mutedUntil = Math.max(this.#mutedUntil, this.#usedAt + throttleTimeIn(answer))
-      return answer
+      this.#mutedUntil = Math.max(this.#mutedUntil, this.#usedAt + throttleTimeIn(response))
+      return response
     } catch (error) {
-      return asTrouble(error).kind === "timedOut" ? "REQUEST_TIMED_OUT" : "NETWORK_EXCEPTION"
+      return asConnectionError(error).kind === "timedOut" ? "REQUEST_TIMED_OUT" : "NETWORK_EXCEPTION"
     }
   }
 
   /** Sends a request that gets no response, as a write with acks=0. Returns whether it has left. */
-  sendOnly<A extends Api>(api: A, request: Requests[A], options: CallOptions = {}): boolean {
+  sendOnly<A extends Api>(api: A, request: KafkaRequests[A], options: CallOptions = {}): boolean {
     const version = options.version ?? this.versionOf(api, options.maxVersion)
     if (version === undefined || !this.isOpen) return false
     this.#channel.sendOnly(api, version, request)
@@ -132,5 +139,5 @@ export class Connection {
   }
 }
 
-export const throttleTimeIn = (answer: object): number =>
-  "throttleTimeMs" in answer ? Number(answer.throttleTimeMs) : 0
+export const throttleTimeIn = (response: object): number =>
+  "throttleTimeMs" in response ? Number(response.throttleTimeMs) : 0

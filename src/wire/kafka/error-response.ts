@@ -1,9 +1,9 @@
 import { isMap } from "../../support/text.ts"
-import type { Struct } from "./codec.ts"
+import type { MessageStruct } from "./codec.ts"
 import { errorName } from "./errors.ts"
-import type { Field, Fields } from "./fields.ts"
+import type { WireField, WireFields } from "./fields.ts"
 import { type Api, apis } from "./messages.ts"
-import type { Received } from "./server-side.ts"
+import type { ReceivedRequest } from "./server-side.ts"
 
 /** The fields that say which part of the request an entry of the response is about. */
 const identifies =
@@ -11,7 +11,7 @@ const identifies =
 const holdsError = /^(error|partitionError)Code$/
 
 /** Where 0 would look like a result, or null would not be valid in each version. */
-const noResult: Struct = {
+const noResult: MessageStruct = {
   baseOffset: -1,
   committedOffset: -1n,
   highWatermark: -1,
@@ -24,7 +24,7 @@ const noResult: Struct = {
 }
 
 /** Whether clients expect an error for the whole request or group, where its topics and partitions have error fields too. */
-function isOfWhole(api: Api, error: string): boolean {
+function isTopLevelError(api: Api, error: string): boolean {
   if (api === "Fetch") return error.includes("FETCH_SESSION")
   if (api === "Metadata") return error === "REBOOTSTRAP_REQUIRED"
   return !/TOPIC|LEADER|REPLICA|ELECTION|REASSIGNMENT|UNSTABLE_OFFSET/.test(error)
@@ -34,13 +34,16 @@ function isOfWhole(api: Api, error: string): boolean {
  * The response that fails all parts of a request with one error. It follows from the API's fields: each list of results mirrors a
  * list of the request. Undefined if there is no place for the error, as in a Produce without partitions.
  */
-export function errorResponse({ api, version, request }: Omit<Received, "id">, code: number): Struct | undefined {
-  const present = (fields: Fields) => Object.entries(fields).filter(([, field]) => field.isIn(version))
-  const hasError = (fields: Fields): boolean =>
+export function buildErrorResponse(
+  { api, version, request }: Omit<ReceivedRequest, "id">,
+  code: number,
+): MessageStruct | undefined {
+  const present = (fields: WireFields) => Object.entries(fields).filter(([, field]) => field.isIn(version))
+  const hasError = (fields: WireFields): boolean =>
     present(fields).some(([name, field]) => holdsError.test(name) || hasError(itemFields(field)))
   let places = 0
 
-  function mirror(fields: Fields, askedFields: Fields, asked: Struct): Struct {
+  function mirror(fields: WireFields, askedFields: WireFields, asked: MessageStruct): MessageStruct {
     const response: Record<string, unknown> = {}
     const [askedName = "", askedList] = present(askedFields).find(([, { type }]) => type.kind === "array") ?? []
     const items = (asked[askedName] ?? []) as readonly unknown[]
@@ -54,9 +57,9 @@ export function errorResponse({ api, version, request }: Omit<Received, "id">, c
       )
     }
     const isInnermost = places === before && !(asked === request && (api === "Fetch" || api === "Metadata"))
-    const known: Struct = { partitionIndex: asked.partition, topicName: asked.name, ...asked }
+    const known: MessageStruct = { partitionIndex: asked.partition, topicName: asked.name, ...asked }
     for (const [name] of present(fields))
-      if (holdsError.test(name) && (isInnermost || isOfWhole(api, errorName(code)))) {
+      if (holdsError.test(name) && (isInnermost || isTopLevelError(api, errorName(code)))) {
         response[name] = code
         places += 1
       } else response[name] ??= identifies.test(name) ? known[name] : noResult[name]
@@ -66,12 +69,12 @@ export function errorResponse({ api, version, request }: Omit<Received, "id">, c
   // Only this request has a level that its response lacks.
   const response =
     api === "AlterReplicaLogDirs"
-      ? mirror(apis[api].answer, itemFields(apis[api].request.dirs), {
-          topics: (request.dirs as Struct[]).flatMap(({ topics }) => topics),
+      ? mirror(apis[api].response, itemFields(apis[api].request.dirs), {
+          topics: (request.dirs as MessageStruct[]).flatMap(({ topics }) => topics),
         })
-      : mirror(apis[api].answer, apis[api].request, request)
+      : mirror(apis[api].response, apis[api].request, request)
   return places > 0 ? response : undefined
 }
 
-const itemFields = ({ type }: Field<unknown>): Fields =>
+const itemFields = ({ type }: WireField<unknown>): WireFields =>
   type.kind === "array" && type.items.type.kind === "struct" ? type.items.type.fields : {}

@@ -1,15 +1,19 @@
-import type { Sasl } from "../access.ts"
+import type { SaslClient } from "../access.ts"
 import { wrongPassword } from "../sasl.ts"
-import { asTrouble, Trouble } from "../trouble.ts"
+import { asConnectionError, ConnectionError } from "../trouble.ts"
 import { errorName } from "./errors.ts"
-import type { Answers } from "./messages.ts"
-import { commonVersions, type Negotiated } from "./negotiation.ts"
+import type { KafkaResponses } from "./messages.ts"
+import { commonVersions, type NegotiatedChannel } from "./negotiation.ts"
 
 /**
  * Logs in with SASL, and returns the milliseconds for which that is valid. After SaslHandshake v1 the tokens travel in requests, and
- * after v0 they are bare. Throws `Trouble`.
+ * after v0 they are bare. Throws `ConnectionError`.
  */
-export async function logIn({ channel, offered }: Negotiated, sasl: Sasl, timeout: number): Promise<number> {
+export async function logIn(
+  { channel, offered }: NegotiatedChannel,
+  sasl: SaslClient,
+  timeout: number,
+): Promise<number> {
   const newest = commonVersions(offered, "SaslHandshake")?.[1]
   if (newest === undefined) throw noSasl()
   const version = newest === 0 ? undefined : commonVersions(offered, "SaslAuthenticate")?.[1]
@@ -18,32 +22,36 @@ export async function logIn({ channel, offered }: Negotiated, sasl: Sasl, timeou
   let lifetime = Number.POSITIVE_INFINITY
   const exchange = async (authBytes: Buffer): Promise<Buffer> => {
     if (version === undefined) return channel.askBare(authBytes, timeout)
-    const answer = await channel.ask("SaslAuthenticate", version, { authBytes }, timeout)
-    if (errorName(answer.errorCode) === "SASL_AUTHENTICATION_FAILED") throw wrongPassword()
-    if (answer.errorCode !== 0) throw new Trouble("denied", `SASL failed with ${errorName(answer.errorCode)}`)
-    if (answer.sessionLifetimeMs > 0) lifetime = answer.sessionLifetimeMs
-    return answer.authBytes
+    const response = await channel.ask("SaslAuthenticate", version, { authBytes }, timeout)
+    if (errorName(response.errorCode) === "SASL_AUTHENTICATION_FAILED") throw wrongPassword()
+    if (response.errorCode !== 0)
+      throw new ConnectionError("denied", `SASL failed with ${errorName(response.errorCode)}`)
+    if (response.sessionLifetimeMs > 0) lifetime = response.sessionLifetimeMs
+    return response.authBytes
   }
   await sasl.logIn(exchange).catch((error: unknown) => {
     // With bare tokens, a broker can refuse only by closing the connection.
-    throw version === undefined && asTrouble(error).kind === "closedByServer" ? wrongPassword() : error
+    throw version === undefined && asConnectionError(error).kind === "closedByServer" ? wrongPassword() : error
   })
   return lifetime
 }
 
-const noSasl = (): Trouble =>
-  new Trouble("denied", "the server uses no SASL on this port. Set security.protocol to PLAINTEXT or SSL")
+const noSasl = (): ConnectionError =>
+  new ConnectionError("denied", "the server uses no SASL on this port. Set security.protocol to PLAINTEXT or SSL")
 
-function checkHandshake(answer: Answers["SaslHandshake"], mechanism: string): void {
-  const error = errorName(answer.errorCode)
+function checkHandshake(response: KafkaResponses["SaslHandshake"], mechanism: string): void {
+  const error = errorName(response.errorCode)
   if (error === "ILLEGAL_SASL_STATE") throw noSasl()
   if (error === "UNSUPPORTED_SASL_MECHANISM")
-    throw new Trouble("denied", `the server has not enabled ${mechanism}. It offers ${enabledIn(answer) || "nothing"}`)
-  if (answer.errorCode !== 0) throw new Trouble("denied", `SaslHandshake failed with ${error}`)
+    throw new ConnectionError(
+      "denied",
+      `the server has not enabled ${mechanism}. It offers ${formatMechanisms(response) || "nothing"}`,
+    )
+  if (response.errorCode !== 0) throw new ConnectionError("denied", `SaslHandshake failed with ${error}`)
 }
 
 /** The mechanisms that a server names, as far as they look like names. */
-export const enabledIn = ({ mechanisms }: Answers["SaslHandshake"]): string =>
+export const formatMechanisms = ({ mechanisms }: KafkaResponses["SaslHandshake"]): string =>
   mechanisms
     .filter((name) => /^[\w-]{1,20}$/.test(name))
     .slice(0, 10)

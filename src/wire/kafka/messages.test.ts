@@ -2,11 +2,11 @@ import fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
-import { Garbled } from "../garbled.ts"
-import type { Struct } from "./codec.ts"
-import type { Field, Fields } from "./fields.ts"
-import { type Api, apis, only, readAnswer, writeRequest } from "./messages.ts"
-import { readRequest, writeAnswer } from "./server-side.ts"
+import { DecodeError } from "../garbled.ts"
+import type { MessageStruct } from "./codec.ts"
+import type { WireField, WireFields } from "./fields.ts"
+import { type Api, apis, only, readResponse, writeRequest } from "./messages.ts"
+import { readRequest, writeResponse } from "./server-side.ts"
 
 const ofBits = (bits: number): fc.Arbitrary<number> => fc.integer({ min: -(2 ** (bits - 1)), max: 2 ** (bits - 1) - 1 })
 
@@ -25,33 +25,35 @@ const simpleValues = {
   bytes: fc.uint8Array().map((bytes) => Buffer.from(bytes)),
 }
 
-function valuesOf({ type, fallback }: Field<unknown>, version: number): fc.Arbitrary<unknown> {
+function valuesOf({ type, fallback }: WireField<unknown>, version: number): fc.Arbitrary<unknown> {
   const orNull = (values: fc.Arbitrary<unknown>): fc.Arbitrary<unknown> =>
     fallback === null ? fc.option(values) : values
   if (type.kind === "array") return orNull(fc.array(valuesOf(type.items, version), { maxLength: 2 }))
   return orNull(type.kind === "struct" ? structsOf(type.fields, version) : simpleValues[type.kind])
 }
 
-function structsOf(fields: Fields, version: number): fc.Arbitrary<Struct> {
-  const values = (field: Field<unknown>) =>
+function structsOf(fields: WireFields, version: number): fc.Arbitrary<MessageStruct> {
+  const values = (field: WireField<unknown>) =>
     field.isIn(version) ? valuesOf(field, version) : fc.constant(field.fallback)
   return fc.record(Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, values(field)])))
 }
 
 /** Without the length and the id. */
-const bodyOf = (api: Api, version: number, answer: Struct): Buffer =>
-  writeAnswer({ api, version, id: 1 }, answer).subarray(8)
+const bodyOf = (api: Api, version: number, response: MessageStruct): Buffer =>
+  writeResponse({ api, version, id: 1 }, response).subarray(8)
 
 describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
   const [first, last] = apis[api].versions
   const versions = Array.from({ length: last - first + 1 }, (_, index) => first + index)
   // A refusal of ApiVersions has a form of its own.
-  const answers = (version: number): fc.Arbitrary<Struct> =>
-    structsOf(apis[api].answer, version).map((answer) => (api === "ApiVersions" ? { ...answer, errorCode: 0 } : answer))
+  const answers = (version: number): fc.Arbitrary<MessageStruct> =>
+    structsOf(apis[api].response, version).map((response) =>
+      api === "ApiVersions" ? { ...response, errorCode: 0 } : response,
+    )
 
   test("is read as it was written", () => {
     for (const version of versions) {
-      const roundTrip = fc.property(structsOf(apis[api].request, version), answers(version), (request, answer) => {
+      const roundTrip = fc.property(structsOf(apis[api].request, version), answers(version), (request, response) => {
         expect(readRequest(writeRequest(api, version, 7, request))).toEqual({
           api,
           version,
@@ -59,7 +61,7 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
           clientId: "quorate",
           request,
         })
-        expect(readAnswer(api, version, bodyOf(api, version, answer))).toEqual(answer)
+        expect(readResponse(api, version, bodyOf(api, version, response))).toEqual(response)
       })
       fc.assert(roundTrip, { seed: version, numRuns: runs(16) })
     }
@@ -67,8 +69,8 @@ describe.each(Object.keys(apis) as Api[])("each version of %s", (api) => {
 
   test("throws only Garbled, whatever the bytes of an answer are", () => {
     for (const version of versions) {
-      const bodies = damaged(answers(version).map((answer) => bodyOf(api, version, answer)))
-      const property = fc.property(bodies, (bytes) => readsOrIsGarbled(() => readAnswer(api, version, bytes)))
+      const bodies = damaged(answers(version).map((response) => bodyOf(api, version, response)))
+      const property = fc.property(bodies, (bytes) => readsOrIsGarbled(() => readResponse(api, version, bytes)))
       fc.assert(property, { seed: version, numRuns: runs(40) })
     }
   })
@@ -83,8 +85,8 @@ test.each([
   ["has an endless varint", 2, `00 0000 ${"ff".repeat(50)}`, "errorMessage: a varint has more than 10 bytes"],
   ["has a billion tags", 2, "8094ebdc03", "header: tagged fields: it needs more than 256 MiB"],
 ])("an answer that %s is garbled", (_, version, hex, message) => {
-  const read = () => readAnswer("SaslAuthenticate", version, Buffer.from(hex.replaceAll(" ", ""), "hex"))
-  expect(read).toThrow(Garbled)
+  const read = () => readResponse("SaslAuthenticate", version, Buffer.from(hex.replaceAll(" ", ""), "hex"))
+  expect(read).toThrow(DecodeError)
   expect(read).toThrow(message)
 })
 
@@ -95,22 +97,22 @@ test.each([
 ])("a list of %i entries in %i bytes is garbled", (count, size, message) => {
   const bytes = Buffer.alloc(6 + size)
   bytes.writeInt32BE(count, 2)
-  expect(() => readAnswer("SaslHandshake", 1, bytes)).toThrow(message)
+  expect(() => readResponse("SaslHandshake", 1, bytes)).toThrow(message)
 })
 
 test("an unknown tag is skipped", () => {
   const bytes = Buffer.from(["00", "00000000", "001b", "01", "63", "02", "abcd"].join(""), "hex")
-  expect(readAnswer("Heartbeat", 4, bytes)).toEqual({ throttleTimeMs: 0, errorCode: 27 })
+  expect(readResponse("Heartbeat", 4, bytes)).toEqual({ throttleTimeMs: 0, errorCode: 27 })
 })
 
 test("a refusal of ApiVersions is read in version 0, or else only its error is", () => {
   const apiKeys = [{ apiKey: 18, minVersion: 0, maxVersion: 2 }]
   const refusal = bodyOf("ApiVersions", 0, { errorCode: 35, apiKeys })
-  expect(readAnswer("ApiVersions", 4, refusal)).toMatchObject({ errorCode: 35, apiKeys })
-  expect(readAnswer("ApiVersions", 4, refusal.subarray(0, 3))).toMatchObject({ errorCode: 35, apiKeys: [] })
+  expect(readResponse("ApiVersions", 4, refusal)).toMatchObject({ errorCode: 35, apiKeys })
+  expect(readResponse("ApiVersions", 4, refusal.subarray(0, 3))).toMatchObject({ errorCode: 35, apiKeys: [] })
 })
 
 test("an answer about no topic or two, for a request about one, is garbled", () => {
   expect(only(["a"])).toBe("a")
-  for (const topics of [[], ["a", "b"]]) expect(() => only(topics)).toThrow(Garbled)
+  for (const topics of [[], ["a", "b"]]) expect(() => only(topics)).toThrow(DecodeError)
 })

@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter, readAll } from "../bytes.ts"
-import { Garbled, Room, within } from "../garbled.ts"
+import { DecodeBudget, DecodeError, decodePart } from "../garbled.ts"
 import { adminApis } from "./apis/admin.ts"
 import { clusterApis } from "./apis/cluster.ts"
 import { groupAdminApis } from "./apis/group-admin.ts"
@@ -12,7 +12,14 @@ import { operatorApis } from "./apis/operators.ts"
 import { rightsApis } from "./apis/rights.ts"
 import { topicApis } from "./apis/topics.ts"
 import { transactionApis } from "./apis/transactions.ts"
-import { type Encoding, headerTags, type Reading, readStruct, type Struct, writeStruct } from "./codec.ts"
+import {
+  type DecodeContext,
+  headerTags,
+  type MessageEncoding,
+  type MessageStruct,
+  readStruct,
+  writeStruct,
+} from "./codec.ts"
 import { type StructOf, struct } from "./fields.ts"
 
 export const apis = {
@@ -39,16 +46,16 @@ export type Sparse<Value> = Value extends Buffer | bigint | string | number | bo
     ? readonly Sparse<Item>[]
     : { readonly [name in keyof Value]?: Sparse<Value[name]> }
 
-export type Requests = { readonly [api in Api]: Sparse<StructOf<(typeof apis)[api]["request"]>> }
-export type Answers = { readonly [api in Api]: StructOf<(typeof apis)[api]["answer"]> }
+export type KafkaRequests = { readonly [api in Api]: Sparse<StructOf<(typeof apis)[api]["request"]>> }
+export type KafkaResponses = { readonly [api in Api]: StructOf<(typeof apis)[api]["response"]> }
 
 /** Only `DescribeTopicPartitions` shows the eligible leader replicas. */
-export type PartitionMetadata = Answers["Metadata"]["topics"][number]["partitions"][number] & {
+export type WirePartitionMetadata = KafkaResponses["Metadata"]["topics"][number]["partitions"][number] & {
   readonly eligibleLeaderReplicas?: readonly number[] | null
 }
 
 /** How a controller sees the quorum. Only the leader knows the voters. */
-export type QuorumMetadata = Answers["DescribeQuorum"]["topics"][number]["partitions"][number]
+export type QuorumMetadata = KafkaResponses["DescribeQuorum"]["topics"][number]["partitions"][number]
 
 /** The last versions that name topics, and that ask for one coordinator or one group. Later ones take ids or lists. */
 export const namedVersions: { readonly [api in Api]?: number } = {
@@ -63,12 +70,12 @@ export const namedVersions: { readonly [api in Api]?: number } = {
 
 export const clientId = "quorate"
 
-export function encodingOf(api: Api, version: number): Encoding {
+export function encodingOf(api: Api, version: number): MessageEncoding {
   return { version, isFlexible: version >= apis[api].flexibleSince }
 }
 
 /** A request with its header. The response will begin with the same `id`. */
-export function writeRequest<A extends Api>(api: A, version: number, id: number, request: Requests[A]): Buffer {
+export function writeRequest<A extends Api>(api: A, version: number, id: number, request: KafkaRequests[A]): Buffer {
   const encoding = encodingOf(api, version)
   const to = new ByteWriter()
     .number("int16", apis[api].key)
@@ -77,48 +84,48 @@ export function writeRequest<A extends Api>(api: A, version: number, id: number,
     .number("int16", clientId.length)
     .bytes(Buffer.from(clientId))
   if (encoding.isFlexible) writeStruct(to, headerTags, {}, encoding)
-  writeStruct(to, apis[api].request, request as Struct, encoding)
+  writeStruct(to, apis[api].request, request as MessageStruct, encoding)
   return to.done()
 }
 
 /** Enough for the metadata of some 250,000 partitions. */
 const megabytesMax = 256
 
-export const readingOf = (api: Api, version: number, megabytes = megabytesMax): Reading => ({
+export const newDecodeContext = (api: Api, version: number, megabytes = megabytesMax): DecodeContext => ({
   version,
   isFlexible: version >= apis[api].flexibleSince,
-  room: new Room(megabytes),
+  budget: new DecodeBudget(megabytes),
 })
 
 /**
- * Reads the bytes that follow the id of a response. Throws only `Garbled`. With `onSurplus`, it ignores bytes after the last
+ * Reads the bytes that follow the id of a response. Throws only `DecodeError`. With `onSurplus`, it ignores bytes after the last
  * field, as Kafka's clients do, and passes their number.
  */
-export function readAnswer<A extends Api>(
+export function readResponse<A extends Api>(
   api: A,
   version: number,
   bytes: Buffer,
   onSurplus?: (count: number) => void,
-): Answers[A] {
-  const reading = readingOf(api, version)
-  const read = (from: ByteReader): Struct => {
+): KafkaResponses[A] {
+  const reading = newDecodeContext(api, version)
+  const read = (from: ByteReader): MessageStruct => {
     // The header of this response has no tags, so that each client can read it.
-    if (api !== "ApiVersions") within("header", () => readStruct(from, headerTags, reading))
-    const answer = readStruct(from, apis[api].answer, reading)
+    if (api !== "ApiVersions") decodePart("header", () => readStruct(from, headerTags, reading))
+    const response = readStruct(from, apis[api].response, reading)
     onSurplus?.(from.bytes(from.left).length)
-    return answer
+    return response
   }
   const isRefusal = api === "ApiVersions" && bytes.length >= 2 && bytes.readInt16BE() !== 0
-  return (isRefusal ? readRefusal(bytes) : readAll(bytes, read)) as Answers[A]
+  return (isRefusal ? readRefusal(bytes) : readAll(bytes, read)) as KafkaResponses[A]
 }
 
 /** Kafka refuses a version of `ApiVersions` in version 0 (KIP-511). Other servers have other forms, which begin with the error too. */
-function readRefusal(bytes: Buffer): Struct {
-  const { answer } = apis.ApiVersions
+function readRefusal(bytes: Buffer): MessageStruct {
+  const { response } = apis.ApiVersions
   try {
-    return readStruct(new ByteReader(bytes), answer, readingOf("ApiVersions", 0))
+    return readStruct(new ByteReader(bytes), response, newDecodeContext("ApiVersions", 0))
   } catch {
-    return { ...struct(answer).fallback, errorCode: bytes.readInt16BE() }
+    return { ...struct(response).fallback, errorCode: bytes.readInt16BE() }
   }
 }
 
@@ -126,6 +133,6 @@ function readRefusal(bytes: Buffer): Struct {
 export function only<Item>(items: readonly Item[]): Item {
   const [item] = items
   if (item === undefined || items.length > 1)
-    throw new Garbled(`expected a response with one entry, found ${items.length}`)
+    throw new DecodeError(`expected a response with one entry, found ${items.length}`)
   return item
 }

@@ -3,9 +3,9 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { damaged, readsOrIsGarbled } from "../../../test/damage.ts"
 import { runs } from "../../../test/thorough.ts"
-import { type Batch, compressions, newBatch } from "./records/batch.ts"
+import { compressions, newBatch, type WireBatch } from "./records/batch.ts"
 import { crc32c } from "./records/crc32c.ts"
-import { framed } from "./records/frame.ts"
+import { frameEntry } from "./records/frame.ts"
 import { loadZstd } from "./records/zstd.ts"
 import { readBatches, readRecords, withoutAborted, writeBatches } from "./records.ts"
 
@@ -48,7 +48,7 @@ test("batches of each format and compression are read as they were written", () 
 function sealed(entry: Buffer): Buffer {
   if (entry[4] === 2 && entry.length >= 9) entry.writeUInt32BE(crc32c(entry.subarray(9)), 5)
   else if (entry.length >= 4) entry.writeUInt32BE(crc32(entry.subarray(4)))
-  return framed(0, entry)
+  return frameEntry(0, entry)
 }
 
 test("damaged batches throw only Garbled, also with a right CRC", () => {
@@ -86,7 +86,7 @@ test.each([1, 2] as const)("with magic %i, the time of the broker replaces that 
 })
 
 test("an application gets no marker, and no record from the start of an aborted transaction to its marker", () => {
-  const log: readonly (readonly [id: bigint, kind: Batch["kind"]])[] = [
+  const log: readonly (readonly [id: bigint, kind: WireBatch["kind"]])[] = [
     [1n, "transactional"],
     [1n, "commit"],
     [1n, "transactional"],

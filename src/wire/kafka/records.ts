@@ -1,18 +1,18 @@
 import { ByteReader } from "../bytes.ts"
-import { Garbled, Room, within } from "../garbled.ts"
-import { type Batch, isData, newBatch, type Sequence } from "./records/batch.ts"
+import { DecodeBudget, DecodeError, decodePart } from "../garbled.ts"
+import { isData, newBatch, type ProducerSequence, type WireBatch } from "./records/batch.ts"
 import { readMessageSet, writeMessageSet } from "./records/message-set.ts"
 import { readRecordBatch, writeRecordBatch } from "./records/record-batch.ts"
 
-export type { Sequence }
+export type { ProducerSequence }
 
 /** The newest format that a version of a request can carry. */
-export function magicOf(api: "Produce" | "Fetch", version: number): Batch["magic"] {
+export function magicOf(api: "Produce" | "Fetch", version: number): WireBatch["magic"] {
   if (version < 2) return 0
   return version < (api === "Produce" ? 3 : 4) ? 1 : 2
 }
 
-export function writeBatches(batches: readonly Batch[]): Buffer {
+export function writeBatches(batches: readonly WireBatch[]): Buffer {
   return Buffer.concat(batches.map((batch) => (batch.magic === 2 ? writeRecordBatch(batch) : writeMessageSet(batch))))
 }
 
@@ -21,26 +21,26 @@ const megabytesMax = 64
 /** The offset and the length before each batch. */
 const frameBytes = 12
 
-/** The batches in a request, a response or a log file. The last one may be cut off, and is then left out. Throws only `Garbled`. */
-export function readBatches(bytes: Buffer | null): readonly Batch[] {
-  const batches: Batch[] = []
+/** The batches in a request, a response or a log file. The last one may be cut off, and is then left out. Throws only `DecodeError`. */
+export function readBatches(bytes: Buffer | null): readonly WireBatch[] {
+  const batches: WireBatch[] = []
   const from = new ByteReader(bytes ?? Buffer.alloc(0))
-  const room = new Room(megabytesMax)
+  const budget = new DecodeBudget(megabytesMax)
   while (from.left >= frameBytes) {
     const offset = from.number("int64")
     const length = from.number("int32")
     if (length > from.left) break
-    batches.push(within(`the batch at offset ${offset}`, () => readBatch(offset, from.bytes(length), room)))
+    batches.push(decodePart(`the batch at offset ${offset}`, () => readBatch(offset, from.bytes(length), budget)))
   }
   return batches
 }
 
 /** The magic is the fifth byte in each format. */
-function readBatch(offset: number, entry: Buffer, room: Room): Batch {
-  room.takeEntries(2)
+function readBatch(offset: number, entry: Buffer, budget: DecodeBudget): WireBatch {
+  budget.takeEntries(2)
   const magic = new ByteReader(entry).bytes(5).readInt8(4)
-  if (magic < 0 || magic > 2) throw new Garbled(`no format has the magic ${magic}`)
-  return magic === 2 ? readRecordBatch(offset, entry, room) : readMessageSet(offset, entry, room)
+  if (magic < 0 || magic > 2) throw new DecodeError(`no format has the magic ${magic}`)
+  return magic === 2 ? readRecordBatch(offset, entry, budget) : readMessageSet(offset, entry, budget)
 }
 
 /**
@@ -48,9 +48,9 @@ function readBatch(offset: number, entry: Buffer, room: Room): Batch {
  * transactions begin. The client drops them up to the next abort marker of their producer, as Java's consumer does.
  */
 export function withoutAborted(
-  batches: readonly Batch[],
+  batches: readonly WireBatch[],
   aborted: readonly { readonly producerId: bigint; readonly firstOffset: number }[],
-): readonly Batch[] {
+): readonly WireBatch[] {
   const waiting = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset)
   const aborting = new Set<bigint | undefined>()
   return batches.filter(({ producer, lastOffset, kind }) => {
@@ -61,7 +61,7 @@ export function withoutAborted(
 }
 
 /** One batch of records that have only a value, and the current time. */
-export function writeBatch(values: readonly string[], producer?: Sequence, isTransactional = false): Buffer {
+export function writeBatch(values: readonly string[], producer?: ProducerSequence, isTransactional = false): Buffer {
   const records = values.map((value) => ({ value, timestamp: Date.now() }))
   return writeBatches([
     newBatch(records, { ...(producer && { producer }), kind: isTransactional ? "transactional" : "plain" }),
@@ -69,9 +69,9 @@ export function writeBatch(values: readonly string[], producer?: Sequence, isTra
 }
 
 /** A record as a history shows it. */
-export type KafkaRecord = readonly [offset: number, value: string, epoch: number]
+export type RecordTuple = readonly [offset: number, value: string, epoch: number]
 
-export function recordsOf(batches: readonly Batch[]): readonly KafkaRecord[] {
+export function recordsOf(batches: readonly WireBatch[]): readonly RecordTuple[] {
   return batches
     .filter(isData)
     .flatMap(({ records, leaderEpoch }) =>
@@ -79,4 +79,4 @@ export function recordsOf(batches: readonly Batch[]): readonly KafkaRecord[] {
     )
 }
 
-export const readRecords = (bytes: Buffer | null): readonly KafkaRecord[] => recordsOf(readBatches(bytes))
+export const readRecords = (bytes: Buffer | null): readonly RecordTuple[] => recordsOf(readBatches(bytes))

@@ -1,14 +1,14 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
-import { Garbled } from "../garbled.ts"
-import { headerTags, readStruct, type Struct, writeStruct } from "./codec.ts"
+import { DecodeError } from "../garbled.ts"
+import { headerTags, type MessageStruct, readStruct, writeStruct } from "./codec.ts"
 import { errorCode } from "./errors.ts"
-import { type Api, apis, encodingOf, readingOf } from "./messages.ts"
+import { type Api, apis, encodingOf, newDecodeContext } from "./messages.ts"
 
-export interface Received {
+export interface ReceivedRequest {
   readonly api: Api
   readonly version: number
   readonly id: number
-  readonly request: Struct
+  readonly request: MessageStruct
 }
 
 const apisByKey = new Map(Object.entries(apis).map(([api, { key }]) => [key as number, api as Api]))
@@ -16,33 +16,33 @@ const apisByKey = new Map(Object.entries(apis).map(([api, { key }]) => [key as n
 /** Enough for a request about some 30,000 partitions. */
 const megabytesMax = 4
 
-/** Reads what `writeRequest` writes. Like Kafka, it ignores bytes after the last field. Throws only `Garbled`. */
-export function readRequest(message: Buffer): Received & { readonly clientId: string } {
+/** Reads what `writeRequest` writes. Like Kafka, it ignores bytes after the last field. Throws only `DecodeError`. */
+export function readRequest(message: Buffer): ReceivedRequest & { readonly clientId: string } {
   const from = new ByteReader(message)
   const key = from.number("int16")
   const version = from.number("int16")
   const id = from.number("int32")
   const api = apisByKey.get(key)
   if (api === undefined)
-    throw new Garbled(`the API with key ${key} is not served (see "What is missing" in docs/reference/serve.md)`)
+    throw new DecodeError(`the API with key ${key} is not served (see "What is missing" in docs/reference/serve.md)`)
   const clientId = from.utf8(Math.max(from.number("int16"), 0))
   if (version < 0 || version > apis[api].versions[1]) {
     // A client learns the versions from the refusal of this request.
     if (api === "ApiVersions") return { api, version, id, clientId, request: {} }
-    throw new Garbled(`${api} has no known version ${version}`)
+    throw new DecodeError(`${api} has no known version ${version}`)
   }
-  const reading = readingOf(api, version, megabytesMax)
+  const reading = newDecodeContext(api, version, megabytesMax)
   readStruct(from, headerTags, reading)
   return { api, version, id, clientId, request: readStruct(from, apis[api].request, reading) }
 }
 
-/** Writes the length, the id, and what `readAnswer` reads. */
-export function writeAnswer({ api, version, id }: Omit<Received, "request">, answer: Struct): Buffer {
+/** Writes the length, the id, and what `readResponse` reads. */
+export function writeResponse({ api, version, id }: Omit<ReceivedRequest, "request">, response: MessageStruct): Buffer {
   const isHandshake = api === "ApiVersions"
-  const encoding = encodingOf(api, isHandshake && answer.errorCode === errorCode("UNSUPPORTED_VERSION") ? 0 : version)
+  const encoding = encodingOf(api, isHandshake && response.errorCode === errorCode("UNSUPPORTED_VERSION") ? 0 : version)
   const to = new ByteWriter().number("int32", 0).number("int32", id)
   if (!isHandshake) writeStruct(to, headerTags, {}, encoding)
-  writeStruct(to, apis[api].answer, answer, encoding)
+  writeStruct(to, apis[api].response, response, encoding)
   const message = to.done()
   message.writeInt32BE(message.length - 4)
   return message

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs"
 type Fields = { readonly [name: string]: unknown }
 
 /** `ok`: it happened. `fail`: it certainly did not. `info`: nobody knows. */
-export type Outcome<Observed = Fields> =
+export type RecordedOutcome<Observed = Fields> =
   | ({ readonly type: "ok" } & Observed)
   | { readonly type: "fail" | "info"; readonly error?: string }
 
@@ -11,7 +11,7 @@ export type Outcome<Observed = Fields> =
 const limits = { work: 24_000_000, all: 48_000_000 }
 
 /** What clients asked for and saw, in the format that `quorate judge` reads. */
-export class History {
+export class HistoryRecorder {
   readonly lines: string[] = []
   #header: Fields
   readonly #start = performance.now()
@@ -47,8 +47,8 @@ export class History {
     process: string | number,
     f: string,
     request: Fields,
-    send: () => Promise<Outcome<Observed>>,
-  ): Promise<Outcome<Observed>> {
+    send: () => Promise<RecordedOutcome<Observed>>,
+  ): Promise<RecordedOutcome<Observed>> {
     this.#write({ process, type: "invoke", f, ...request })
     const outcome = await send()
     this.#write({ process, f, ...outcome })

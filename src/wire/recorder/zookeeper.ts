@@ -1,17 +1,17 @@
-import type { Address, Tls } from "../dial.ts"
-import { addressText } from "../url.ts"
-import { modeAt } from "../zookeeper/mode.ts"
-import type { Forms, Operation } from "../zookeeper/operations.ts"
-import { Session, type Success } from "../zookeeper/session.ts"
-import type { History, Outcome } from "./history.ts"
+import type { Address, TlsSettings } from "../dial.ts"
+import { formatAddress } from "../url.ts"
+import { fetchServerMode } from "../zookeeper/mode.ts"
+import type { OpcodeVariants, ZooKeeperWireOperation } from "../zookeeper/operations.ts"
+import { type SessionCallSuccess, ZooKeeperWireSession } from "../zookeeper/session.ts"
+import type { HistoryRecorder, RecordedOutcome } from "./history.ts"
 
-export interface ZooKeeperServer {
+export interface ZooKeeperEndpoint {
   readonly address: Address
-  readonly tls?: Tls | undefined
+  readonly tls?: TlsSettings | undefined
 }
 
-export interface Habits {
-  readonly forms: Forms
+export interface ZooKeeperClientOptions {
+  readonly forms: OpcodeVariants
   /** The fields of responses that the history does not get. */
   readonly hidden: readonly string[]
 }
@@ -20,16 +20,16 @@ export const sessionTimeout = 3000
 
 /** A client that writes every request, every response and every event into a history. It never repeats a request. */
 export class ZooKeeperClient {
-  readonly #history: History
+  readonly #history: HistoryRecorder
   readonly #process: string | number
-  readonly #habits: Habits
-  #session: Session | undefined
-  #server: ZooKeeperServer | undefined
+  readonly #options: ZooKeeperClientOptions
+  #session: ZooKeeperWireSession | undefined
+  #server: ZooKeeperEndpoint | undefined
   #requests = 0
   #isEnded = false
 
-  constructor(history: History, process: string | number, habits: Habits) {
-    this.#habits = habits
+  constructor(history: HistoryRecorder, process: string | number, options: ZooKeeperClientOptions) {
+    this.#options = options
     this.#history = history
     this.#process = process
   }
@@ -43,27 +43,27 @@ export class ZooKeeperClient {
   }
 
   /** Opens a session, or moves the open one to this server. */
-  async connect(server: ZooKeeperServer): Promise<void> {
+  async connect(server: ZooKeeperEndpoint): Promise<void> {
     this.#server = server
     if (!this.#isEnded) await this.#connect(server)
     if (this.#isEnded) this.drop()
   }
 
-  async #connect({ address, tls }: ZooKeeperServer): Promise<void> {
-    const id = addressText(address)
+  async #connect({ address, tls }: ZooKeeperEndpoint): Promise<void> {
+    const id = formatAddress(address)
     if (this.#session !== undefined) {
       const result = await this.#session.connect(address.port, address.host)
       if (result === "expired") this.#session = undefined
       if (result !== undefined) this.#history.event(this.#process, result, { server: id })
       return
     }
-    const session = new Session(
+    const session = new ZooKeeperWireSession(
       sessionTimeout,
       {
         onWatch: (event) => this.#history.event(this.#process, "watch", { ...event }),
         onDisconnect: () => this.#history.event(this.#process, "disconnected"),
       },
-      { ...this.#habits.forms, tls },
+      { ...this.#options.forms, tls },
     )
     const request = { timeout: sessionTimeout, server: id }
     await this.#history.record<{ readonly session: string }>(this.#process, "connect", request, async () => {
@@ -75,15 +75,15 @@ export class ZooKeeperClient {
   }
 
   /** A read without a response failed. A write without one may have happened. */
-  run(operation: Operation): Promise<Outcome<Success>> {
+  run(operation: ZooKeeperWireOperation): Promise<RecordedOutcome<SessionCallSuccess>> {
     const { f, ...request } = operation
     this.#requests += 1
     const op = this.#requests
     return this.#history.record(this.#process, f, { op, ...request }, async () => {
-      const answer = this.#shown((await this.#session?.call(operation)) ?? { error: "ConnectionLoss" })
-      if (answer.error === undefined) return { type: "ok", op, ...answer }
+      const response = this.#omitHidden((await this.#session?.call(operation)) ?? { error: "ConnectionLoss" })
+      if (response.error === undefined) return { type: "ok", op, ...response }
       const isRead = ["get", "exists", "children", "sync"].includes(f)
-      return { type: answer.error === "ConnectionLoss" && !isRead ? "info" : "fail", op, ...answer }
+      return { type: response.error === "ConnectionLoss" && !isRead ? "info" : "fail", op, ...response }
     })
   }
 
@@ -92,7 +92,7 @@ export class ZooKeeperClient {
    * write that a follower has acknowledged (`CommitProcessor.needCommit`). A server closes its connections when its role changes.
    */
   async canSync(): Promise<boolean> {
-    const mode = this.#server && (await modeAt(this.#server.address, { timeout: 1000, tls: this.#server.tls }))
+    const mode = this.#server && (await fetchServerMode(this.#server.address, { timeout: 1000, tls: this.#server.tls }))
     return mode === "follower" || mode === "standalone"
   }
 
@@ -116,7 +116,9 @@ export class ZooKeeperClient {
     }))
   }
 
-  #shown<Answer extends { readonly error?: string }>(answer: Answer): Answer {
-    return JSON.parse(JSON.stringify(answer, (name, value) => (this.#habits.hidden.includes(name) ? undefined : value)))
+  #omitHidden<Response extends { readonly error?: string }>(response: Response): Response {
+    return JSON.parse(
+      JSON.stringify(response, (name, value) => (this.#options.hidden.includes(name) ? undefined : value)),
+    )
   }
 }

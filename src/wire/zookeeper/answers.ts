@@ -1,15 +1,22 @@
-import { Garbled } from "../garbled.ts"
+import { DecodeError } from "../garbled.ts"
 import type { JuteReader } from "./jute.ts"
-import { type Forms, type MultiOperation, type Opcode, type Operation, opcodeOf, opcodes } from "./operations.ts"
+import {
+  type MultiOperation,
+  type Opcode,
+  type OpcodeVariants,
+  opcodeOf,
+  opcodes,
+  type ZooKeeperWireOperation,
+} from "./operations.ts"
 
 /** Zxids and the owner are in hexadecimal, as in a history. */
-export type Stat = Readonly<
+export type HexStat = Readonly<
   Record<"czxid" | "mzxid" | "pzxid" | "ephemeralOwner", string> &
     Record<"ctime" | "mtime" | "version" | "cversion" | "aversion" | "dataLength" | "numChildren", number>
 >
 
 /** What a response says, with the names of a history. */
-export type Result = {
+export type ZooKeeperWireResult = {
   readonly error?: string
   readonly path?: string
   readonly value?: string
@@ -18,8 +25,8 @@ export type Result = {
   readonly exists?: boolean
   readonly children?: readonly string[]
   readonly version?: number
-  readonly stat?: Stat
-  readonly results?: readonly Result[]
+  readonly stat?: HexStat
+  readonly results?: readonly ZooKeeperWireResult[]
   /** The error of each part of a multi that failed. */
   readonly errors?: readonly string[]
 }
@@ -61,16 +68,21 @@ export const errorCode = (name = "Ok"): number =>
 export const hex = (value: number | bigint): string => `0x${BigInt.asUintN(64, BigInt(value)).toString(16)}`
 
 /** A response that has no fields. */
-export const readStatus = (code: number): Result => (code === 0 ? {} : { error: errorName(code) })
+export const readStatus = (code: number): ZooKeeperWireResult => (code === 0 ? {} : { error: errorName(code) })
 
 /** Asking whether a node exists is no error if it does not. */
-export function readAnswer(operation: Operation, forms: Forms, code: number, from: JuteReader): Result {
+export function readResponse(
+  operation: ZooKeeperWireOperation,
+  forms: OpcodeVariants,
+  code: number,
+  from: JuteReader,
+): ZooKeeperWireResult {
   if (operation.f === "exists" && errorName(code) === "NoNode") return { exists: false }
   if (code !== 0) return readStatus(code)
   return operation.f === "multi" ? readMulti(from, operation) : readResult(from, opcodeOf(operation, forms))
 }
 
-function readResult(from: JuteReader, opcode: Opcode): Result {
+function readResult(from: JuteReader, opcode: Opcode): ZooKeeperWireResult {
   switch (opcode) {
     case "create":
       return { path: from.text() }
@@ -93,12 +105,12 @@ function readResult(from: JuteReader, opcode: Opcode): Result {
   }
 }
 
-function readVersionedStat(from: JuteReader): Result {
+function readVersionedStat(from: JuteReader): ZooKeeperWireResult {
   const stat = readStat(from)
   return { version: stat.version, stat }
 }
 
-function readStat(from: JuteReader): Stat {
+function readStat(from: JuteReader): HexStat {
   return {
     czxid: hex(from.bigint()),
     mzxid: hex(from.bigint()),
@@ -120,18 +132,18 @@ export const failedPart = -1
 const partOpcodes = ["create", "create2", "setData", "delete", "check"] as const
 
 /** A multi is answered without an error even if it failed: the operation that failed is among its results. */
-function readMulti(from: JuteReader, { operations }: MultiOperation): Result {
-  const results: Result[] = []
+function readMulti(from: JuteReader, { operations }: MultiOperation): ZooKeeperWireResult {
+  const results: ZooKeeperWireResult[] = []
   const failures: string[] = []
   for (let count = 0; ; count += 1) {
     const type = from.int()
     const isEnd = from.bool()
     from.int() // the error, which a failed result repeats
     if (isEnd) break
-    if (count === operations.length) throw new Garbled("a multi has more results than operations")
+    if (count === operations.length) throw new DecodeError("a multi has more results than operations")
     const opcode = partOpcodes.find((name) => opcodes[name] === type)
     if (type === failedPart) failures.push(errorName(from.int()))
-    else if (opcode === undefined) throw new Garbled(`a result of a multi has the type ${type}`)
+    else if (opcode === undefined) throw new DecodeError(`a result of a multi has the type ${type}`)
     else results.push(readResult(from, opcode))
   }
   if (failures.length === 0) return { results }

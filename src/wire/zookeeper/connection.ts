@@ -1,14 +1,14 @@
 import type { Address, DialOptions } from "../dial.ts"
 import { MessageSocket } from "../message-socket.ts"
-import { inSeconds, Trouble } from "../trouble.ts"
+import { ConnectionError, formatAsSeconds } from "../trouble.ts"
 import { JuteReader, JuteWriter } from "./jute.ts"
-import { ids, type Reply, type Request, requests } from "./requests.ts"
+import { ids, requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "./requests.ts"
 
 /** Several pings fit into a session timeout, so that a late one does no harm. The minimum prevents a flood. */
 const pingIntervalMs = (sessionMs: number): number => Math.max(50, sessionMs / 6)
 
 /** The fields that a ConnectRequest and its ConnectResponse share. A client sends them again to resume its session. */
-export interface Ticket {
+export interface SessionCredentials {
   /** 0 for a new session. */
   readonly id: bigint
   readonly password: Buffer
@@ -16,55 +16,63 @@ export interface Ticket {
   readonly timeout: number
 }
 
-export const newTicket = (timeout: number): Ticket => ({ id: 0n, password: Buffer.alloc(16), timeout })
+export const newSessionCredentials = (timeout: number): SessionCredentials => ({
+  id: 0n,
+  password: Buffer.alloc(16),
+  timeout,
+})
 
-export interface WatchEvent {
+export interface WireWatchEvent {
   readonly event: string
   readonly path: string
 }
 
-export interface Listener {
-  readonly onWatch?: (event: WatchEvent) => void
+export interface ZooKeeperConnectionListener {
+  readonly onWatch?: (event: WireWatchEvent) => void
   readonly onClose?: () => void
 }
 
 export const eventNames = ["None", "NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"]
 
 /** A request that has no response yet. The handshake has no id. */
-interface Sent {
+interface InFlightRequest {
   readonly id?: number
   readonly receive: (from: JuteReader) => void
-  readonly fail: (trouble: Trouble) => void
+  readonly fail: (failure: ConnectionError) => void
 }
 
 /**
  * One connection to one server. It hands on every event, and closes at the first response that is late or does not fit.
- * Its methods throw `Trouble`.
+ * Its methods throw `ConnectionError`.
  */
-export class Connection {
+export class ZooKeeperConnection {
   readonly #socket: MessageSocket
-  readonly #sent: Sent[]
+  readonly #sent: InFlightRequest[]
   readonly #timeLimit: number
   #count = 0
   #pings: NodeJS.Timeout | undefined
 
-  private constructor(socket: MessageSocket, sent: Sent[], timeLimit: number) {
+  private constructor(socket: MessageSocket, sent: InFlightRequest[], timeLimit: number) {
     this.#socket = socket
     this.#sent = sent
     this.#timeLimit = timeLimit
   }
 
   /** The timeout holds for each response too. */
-  static async open(address: Address, options: DialOptions, listener: Listener = {}): Promise<Connection> {
-    const sent: Sent[] = []
+  static async open(
+    address: Address,
+    options: DialOptions,
+    listener: ZooKeeperConnectionListener = {},
+  ): Promise<ZooKeeperConnection> {
+    const sent: InFlightRequest[] = []
     const onMessage = (message: Buffer): void => receive(sent, new JuteReader(message), listener)
-    const onClose = (trouble: Trouble): void => {
+    const onClose = (failure: ConnectionError): void => {
       clearInterval(connection.#pings)
-      for (const { fail } of sent.splice(0)) fail(trouble)
+      for (const { fail } of sent.splice(0)) fail(failure)
       listener.onClose?.()
     }
     const socket = await MessageSocket.open(address, { onMessage, onClose }, options)
-    const connection = new Connection(socket, sent, options.timeout)
+    const connection = new ZooKeeperConnection(socket, sent, options.timeout)
     return connection
   }
 
@@ -73,9 +81,12 @@ export class Connection {
   }
 
   /** Opens or resumes a session, and keeps it alive. A server that has not reached `lastZxid` closes the connection. */
-  async handshake({ id, password, timeout }: Ticket, lastZxid = 0): Promise<Ticket | "expired"> {
+  async handshake(
+    { id, password, timeout }: SessionCredentials,
+    lastZxid = 0,
+  ): Promise<SessionCredentials | "expired"> {
     const request = new JuteWriter().int(0).long(lastZxid).int(timeout).bigint(id).buffer(password).bool(false)
-    const granted = await this.#exchange({}, request.done(), readTicket)
+    const granted = await this.#exchange({}, request.done(), readConnectResponse)
     if (granted.timeout <= 0) {
       this.close()
       return "expired"
@@ -88,7 +99,7 @@ export class Connection {
     return granted
   }
 
-  send({ id = ++this.#count, type, body, read }: Request): Promise<Reply> {
+  send({ id = ++this.#count, type, body, read }: ZooKeeperWireRequest): Promise<ZooKeeperWireReply> {
     const message = new JuteWriter().int(id).int(type).bytes(body).done()
     return this.#exchange({ id }, message, (from) => ({ zxid: from.long(), ...read(from.int(), from) }))
   }
@@ -97,12 +108,17 @@ export class Connection {
     this.#socket.close()
   }
 
-  #exchange<Answer>(sent: Pick<Sent, "id">, message: Buffer, read: (from: JuteReader) => Answer): Promise<Answer> {
+  #exchange<Response>(
+    sent: Pick<InFlightRequest, "id">,
+    message: Buffer,
+    read: (from: JuteReader) => Response,
+  ): Promise<Response> {
     const socket = this.#socket
-    if (socket.trouble !== undefined) return Promise.reject(socket.trouble)
-    const giveUp = (): void => socket.close(new Trouble("timedOut", `no response within ${inSeconds(this.#timeLimit)}`))
+    if (socket.failure !== undefined) return Promise.reject(socket.failure)
+    const giveUp = (): void =>
+      socket.close(new ConnectionError("timedOut", `no response within ${formatAsSeconds(this.#timeLimit)}`))
     const timer = setTimeout(giveUp, this.#timeLimit)
-    return new Promise<Answer>((resolve, fail) => {
+    return new Promise<Response>((resolve, fail) => {
       this.#sent.push({ ...sent, receive: (from) => resolve(read(from)), fail })
       socket.send(message)
     }).finally(() => clearTimeout(timer))
@@ -110,7 +126,7 @@ export class Connection {
 }
 
 /** Responses come in the order of the requests. Those with a fixed id, which is negative, may come at any time. */
-function receive(sent: Sent[], from: JuteReader, { onWatch }: Listener): void {
+function receive(sent: InFlightRequest[], from: JuteReader, { onWatch }: ZooKeeperConnectionListener): void {
   const isHandshake = sent[0] !== undefined && sent[0].id === undefined
   const id = isHandshake ? undefined : from.int()
   if (id === ids.event) {
@@ -119,20 +135,23 @@ function receive(sent: Sent[], from: JuteReader, { onWatch }: Listener): void {
   }
   const request = sent.find((one) => one.id === id)
   if (request === undefined)
-    throw new Trouble("unasked", `the server sent a response with the xid ${id}, which matches no in-flight request`)
+    throw new ConnectionError(
+      "unasked",
+      `the server sent a response with the xid ${id}, which matches no in-flight request`,
+    )
   if (sent.some(({ id: other = 0 }) => other > 0 && other < (id ?? 0)))
-    throw new Trouble("outOfOrder", "the server responded to a request before an earlier one")
+    throw new ConnectionError("outOfOrder", "the server responded to a request before an earlier one")
   request.receive(from)
   sent.splice(sent.indexOf(request), 1)
 }
 
-function readTicket(from: JuteReader): Ticket {
+function readConnectResponse(from: JuteReader): SessionCredentials {
   const protocol = from.int()
-  if (protocol !== 0) throw new Trouble("garbled", "the server does not speak ZooKeeper's protocol")
+  if (protocol !== 0) throw new ConnectionError("garbled", "the server does not speak ZooKeeper's protocol")
   return { timeout: from.int(), id: from.bigint(), password: Buffer.from(from.buffer() ?? []) }
 }
 
-function readEvent(from: JuteReader): WatchEvent {
+function readEvent(from: JuteReader): WireWatchEvent {
   from.bytes(12) // a zxid and an error
   const type = from.int()
   from.int() // the state of the connection

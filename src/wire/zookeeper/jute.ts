@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from "../bytes.ts"
-import { Room } from "../garbled.ts"
+import { DecodeBudget } from "../garbled.ts"
 
 /** ZooKeeper's serialization: numbers of fixed size, and texts and lists with their length before them. */
 export class JuteWriter extends ByteWriter {
@@ -65,6 +65,6 @@ export class JuteReader extends ByteReader {
 
   list<Item>(read: () => Item): readonly Item[] {
     const count = this.int()
-    return count === -1 ? [] : new Room(megabytesOfList).list(count, read)
+    return count === -1 ? [] : new DecodeBudget(megabytesOfList).list(count, read)
   }
 }

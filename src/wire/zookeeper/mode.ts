@@ -1,12 +1,15 @@
 import { type Address, type DialOptions, dial } from "../dial.ts"
-import { asTrouble, Trouble } from "../trouble.ts"
+import { asConnectionError, ConnectionError } from "../trouble.ts"
 
-export type Mode = "standalone" | "leader" | "follower"
+export type ZooKeeperServerMode = "standalone" | "leader" | "follower"
 
 /** What a server says it is, in its response to `srvr`. Undefined if it does not serve, or does not allow that command. */
-export async function modeAt(address: Address, options: DialOptions): Promise<Mode | undefined> {
-  const socket = await dial(address, options).catch(asTrouble)
-  if (socket instanceof Trouble) return undefined
+export async function fetchServerMode(
+  address: Address,
+  options: DialOptions,
+): Promise<ZooKeeperServerMode | undefined> {
+  const socket = await dial(address, options).catch(asConnectionError)
+  if (socket instanceof ConnectionError) return undefined
   const timer = setTimeout(() => socket.destroy(), options.timeout)
   let text = ""
   socket.on("data", (bytes) => {
@@ -16,5 +19,5 @@ export async function modeAt(address: Address, options: DialOptions): Promise<Mo
   socket.write("srvr")
   await new Promise((resolve) => socket.once("close", resolve))
   clearTimeout(timer)
-  return /^Mode: (standalone|leader|follower)$/m.exec(text)?.[1] as Mode | undefined
+  return /^Mode: (standalone|leader|follower)$/m.exec(text)?.[1] as ZooKeeperServerMode | undefined
 }

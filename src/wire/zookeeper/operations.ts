@@ -1,5 +1,5 @@
 /** The operations of a client, with the names and fields of a history. */
-export type Operation = WriteOperation | ReadOperation | MultiOperation
+export type ZooKeeperWireOperation = WriteOperation | ReadOperation | MultiOperation
 
 export type WriteOperation =
   | {
@@ -56,12 +56,15 @@ export const opcodes = {
 export type Opcode = keyof typeof opcodes
 
 /** The newer requests to use. Their responses have a stat too, but some servers lack them. */
-export interface Forms {
+export interface OpcodeVariants {
   readonly create2?: boolean
   readonly getChildren2?: boolean
 }
 
-export function opcodeOf({ f }: Operation | CheckOperation, { create2, getChildren2 }: Forms): Opcode {
+export function opcodeOf(
+  { f }: ZooKeeperWireOperation | CheckOperation,
+  { create2, getChildren2 }: OpcodeVariants,
+): Opcode {
   if (f === "create") return create2 ? "create2" : f
   if (f === "children") return getChildren2 ? "getChildren2" : "getChildren"
   return f === "get" || f === "set" ? `${f}Data` : f

@@ -1,18 +1,24 @@
-import { type Result, readAnswer, readStatus } from "./answers.ts"
+import { readResponse, readStatus, type ZooKeeperWireResult } from "./answers.ts"
 import { type JuteReader, JuteWriter } from "./jute.ts"
-import { type CheckOperation, type Forms, type Operation, opcodeOf, opcodes } from "./operations.ts"
+import {
+  type CheckOperation,
+  type OpcodeVariants,
+  opcodeOf,
+  opcodes,
+  type ZooKeeperWireOperation,
+} from "./operations.ts"
 
 /** A request as bytes, and how to read its response. */
-export interface Request {
+export interface ZooKeeperWireRequest {
   /** Most requests have none of their own, and are numbered. */
   readonly id?: number
   readonly type: number
   readonly body: Buffer
-  readonly read: (code: number, from: JuteReader) => Result
+  readonly read: (code: number, from: JuteReader) => ZooKeeperWireResult
 }
 
 /** A response, and the zxid in its header. */
-export type Reply = Result & { readonly zxid: number }
+export type ZooKeeperWireReply = ZooKeeperWireResult & { readonly zxid: number }
 
 /** The messages whose id is fixed. */
 export const ids = { event: -1, ping: -2, setWatches: -8 } as const
@@ -20,36 +26,44 @@ export const ids = { event: -1, ping: -2, setWatches: -8 } as const
 /** The paths that a session watches. `exists` has those of missing nodes. */
 export type WatchedPaths = Readonly<Record<"data" | "exists" | "children", Iterable<string>>>
 
-const plain = (type: number, to = new JuteWriter()): Request => ({ type, body: to.done(), read: readStatus })
+const plain = (type: number, to = new JuteWriter()): ZooKeeperWireRequest => ({
+  type,
+  body: to.done(),
+  read: readStatus,
+})
 
 export const requests = {
   ping: { ...plain(opcodes.ping), id: ids.ping },
   close: plain(opcodes.closeSession),
-  operation: (operation: Operation, forms: Forms = {}): Request => ({
+  operation: (operation: ZooKeeperWireOperation, forms: OpcodeVariants = {}): ZooKeeperWireRequest => ({
     type: opcodes[opcodeOf(operation, forms)],
     body: writeFields(new JuteWriter(), operation, forms).done(),
-    read: (code, from) => readAnswer(operation, forms, code, from),
+    read: (code, from) => readResponse(operation, forms, code, from),
   }),
   /** The server fires each watch whose node has changed since `lastZxid`, and sets the others. */
-  setWatches(lastZxid: number, { data, exists, children }: WatchedPaths): Request {
+  setWatches(lastZxid: number, { data, exists, children }: WatchedPaths): ZooKeeperWireRequest {
     const to = new JuteWriter().long(lastZxid)
     for (const paths of [data, exists, children]) to.texts([...paths])
     return { ...plain(opcodes.setWatches, to), id: ids.setWatches }
   },
-  addWatch: (path: string, isRecursive: boolean): Request =>
+  addWatch: (path: string, isRecursive: boolean): ZooKeeperWireRequest =>
     plain(opcodes.addWatch, new JuteWriter().text(path).int(Number(isRecursive))),
 } as const
 
-const everybodyMayAll = 31
+const allPermissions = 31
 
-function writeFields(to: JuteWriter, operation: Operation | CheckOperation, forms: Forms): JuteWriter {
+function writeFields(
+  to: JuteWriter,
+  operation: ZooKeeperWireOperation | CheckOperation,
+  forms: OpcodeVariants,
+): JuteWriter {
   switch (operation.f) {
     case "multi":
       for (const part of operation.operations)
         writeFields(to.int(opcodes[opcodeOf(part, forms)]).bool(false).int(-1), part, forms)
       return to.int(-1).bool(true).int(-1)
     case "create":
-      to.text(operation.path).text(operation.value).int(1).int(everybodyMayAll).text("world").text("anyone")
+      to.text(operation.path).text(operation.value).int(1).int(allPermissions).text("world").text("anyone")
       return to.int((operation.ephemeral ? 1 : 0) + (operation.sequential ? 2 : 0))
     case "set":
       to.text(operation.path).text(operation.value)

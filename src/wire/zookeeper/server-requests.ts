@@ -1,5 +1,5 @@
-import { Garbled } from "../garbled.ts"
-import type { Ticket } from "./connection.ts"
+import { DecodeError } from "../garbled.ts"
+import type { SessionCredentials } from "./connection.ts"
 import { JuteReader } from "./jute.ts"
 import { type Opcode, opcodes } from "./operations.ts"
 
@@ -11,15 +11,15 @@ export interface AclEntry {
   readonly id: string
 }
 
-export interface Handshake extends Ticket {
+export interface WireConnectRequest extends SessionCredentials {
   readonly lastZxid: number
   /** Old clients do not send this flag, and expect none in the response. */
   readonly hasReadOnly: boolean
 }
 
-export function readHandshake(message: Buffer): Handshake {
+export function readConnectRequest(message: Buffer): WireConnectRequest {
   const from = new JuteReader(message)
-  if (from.int() !== 0) throw new Garbled("it does not speak ZooKeeper's protocol")
+  if (from.int() !== 0) throw new DecodeError("it does not speak ZooKeeper's protocol")
   const lastZxid = from.long()
   const timeout = from.int()
   const id = from.bigint()
@@ -84,7 +84,7 @@ const readers = {
 } satisfies Record<Opcode, unknown>
 
 /** Several opcodes can ask for the same `op`, with different responses. */
-export type Call = ReturnType<(typeof readers)[Opcode]> & { readonly opcode: Opcode }
+export type DecodedZooKeeperCall = ReturnType<(typeof readers)[Opcode]> & { readonly opcode: Opcode }
 
 type Part = ReturnType<(typeof partReaders)[keyof typeof partReaders]> & { readonly opcode: Opcode }
 
@@ -98,13 +98,13 @@ function readParts(from: JuteReader): readonly Part[] {
     from.int() // the error, which a request does not use
     if (isEnd) return parts
     const opcode = opcodesByType.get(type) as keyof typeof partReaders
-    if (!(opcode in partReaders)) throw new Garbled(`a multi has an operation of the type ${type}`)
+    if (!(opcode in partReaders)) throw new DecodeError(`a multi has an operation of the type ${type}`)
     parts.push({ ...partReaders[opcode](from), opcode })
   }
 }
 
-/** A request of an unknown type has no `call`. Throws `Garbled`. */
-export function readCall(message: Buffer): { id: number; type: number; call: Call | undefined } {
+/** A request of an unknown type has no `call`. Throws `DecodeError`. */
+export function readCall(message: Buffer): { id: number; type: number; call: DecodedZooKeeperCall | undefined } {
   const from = new JuteReader(message)
   const id = from.int()
   const type = from.int()

@@ -1,16 +1,16 @@
-import { errorCode, failedPart, type Stat } from "./answers.ts"
-import { eventNames, type Ticket } from "./connection.ts"
+import { errorCode, failedPart, type HexStat } from "./answers.ts"
+import { eventNames, type SessionCredentials } from "./connection.ts"
 import { JuteWriter } from "./jute.ts"
 import { type Opcode, opcodes } from "./operations.ts"
 import { ids } from "./requests.ts"
-import type { AclEntry, Call, Handshake } from "./server-requests.ts"
+import type { AclEntry, DecodedZooKeeperCall, WireConnectRequest } from "./server-requests.ts"
 
 /* Responses, as a server writes them. */
 
-export type NodeStat = Readonly<Record<keyof Stat, number>>
+export type NodeStat = Readonly<Record<keyof HexStat, number>>
 
 /** What a server knows after a request. The opcode says which of it the client gets. */
-export interface Response {
+export interface ZooKeeperServerResponse {
   readonly error?: string | undefined
   readonly path?: string
   readonly bytes?: Uint8Array | null
@@ -18,7 +18,7 @@ export interface Response {
   readonly acl?: readonly AclEntry[]
   readonly stat?: NodeStat
   /** Of a multi. With an error, those before the failed one. */
-  readonly parts?: readonly Response[]
+  readonly parts?: readonly ZooKeeperServerResponse[]
 }
 
 const writers = {
@@ -28,7 +28,7 @@ const writers = {
   acl: (to, { acl = [] }) => to.list(acl, ({ permissions, scheme, id }) => to.int(permissions).text(scheme).text(id)),
   stat: (to, { stat }) => stat && writeStat(to, stat),
   noError: (to) => to.int(0),
-} satisfies Record<string, (to: JuteWriter, response: Response) => unknown>
+} satisfies Record<string, (to: JuteWriter, response: ZooKeeperServerResponse) => unknown>
 
 const fields: Partial<Record<Opcode, readonly (keyof typeof writers)[]>> = {
   create: ["path"],
@@ -51,12 +51,17 @@ function writeStat(to: JuteWriter, stat: NodeStat): void {
   to.int(stat.dataLength).int(stat.numChildren).long(stat.pzxid)
 }
 
-function writeFields(to: JuteWriter, opcode: Opcode, response: Response): JuteWriter {
+function writeFields(to: JuteWriter, opcode: Opcode, response: ZooKeeperServerResponse): JuteWriter {
   for (const field of fields[opcode] ?? []) writers[field](to, response)
   return to
 }
 
-export function writeResponse(id: number, zxid: number, call: Call | undefined, response: Response): Buffer {
+export function writeResponse(
+  id: number,
+  zxid: number,
+  call: DecodedZooKeeperCall | undefined,
+  response: ZooKeeperServerResponse,
+): Buffer {
   const to = new JuteWriter().int(id).long(zxid)
   if (call?.op === "multi" && response.parts) writeMulti(to.int(0), call.parts, response)
   else if (call && !response.error) writeFields(to.int(0), call.opcode, response)
@@ -64,7 +69,11 @@ export function writeResponse(id: number, zxid: number, call: Call | undefined, 
   return to.done()
 }
 
-function writeMulti(to: JuteWriter, asked: readonly Call[], { parts = [], error }: Response): void {
+function writeMulti(
+  to: JuteWriter,
+  asked: readonly DecodedZooKeeperCall[],
+  { parts = [], error }: ZooKeeperServerResponse,
+): void {
   for (const [index, { opcode }] of asked.entries())
     if (error) {
       const code = index < parts.length ? 0 : errorCode(index === parts.length ? error : "RuntimeInconsistency")
@@ -77,7 +86,10 @@ function writeMulti(to: JuteWriter, asked: readonly Call[], { parts = [], error 
 }
 
 /** A timeout of 0 says that the session has expired. */
-export function writeTicket({ hasReadOnly }: Handshake, { timeout, id, password }: Ticket): Buffer {
+export function writeConnectResponse(
+  { hasReadOnly }: WireConnectRequest,
+  { timeout, id, password }: SessionCredentials,
+): Buffer {
   const to = new JuteWriter().int(0).int(timeout).bigint(id).buffer(password)
   return (hasReadOnly ? to.bool(false) : to).done()
 }

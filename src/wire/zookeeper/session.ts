@@ -1,29 +1,34 @@
 import type { DialOptions } from "../dial.ts"
-import { asTrouble, Trouble } from "../trouble.ts"
-import { hex, type Result } from "./answers.ts"
-import { Connection, newTicket, type Ticket, type WatchEvent } from "./connection.ts"
-import type { Forms, Operation } from "./operations.ts"
-import { type Reply, type Request, requests } from "./requests.ts"
+import { asConnectionError, ConnectionError } from "../trouble.ts"
+import { hex, type ZooKeeperWireResult } from "./answers.ts"
+import {
+  newSessionCredentials,
+  type SessionCredentials,
+  type WireWatchEvent,
+  ZooKeeperConnection,
+} from "./connection.ts"
+import type { OpcodeVariants, ZooKeeperWireOperation } from "./operations.ts"
+import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "./requests.ts"
 
 interface Listener {
-  readonly onWatch: (event: WatchEvent) => void
+  readonly onWatch: (event: WireWatchEvent) => void
   readonly onDisconnect: () => void
 }
 
-type Options = Forms & Pick<DialOptions, "tls">
+type Options = OpcodeVariants & Pick<DialOptions, "tls">
 
-export type Success = { readonly error?: never; readonly zxid: string; readonly [field: string]: unknown }
+export type SessionCallSuccess = { readonly error?: never; readonly zxid: string; readonly [field: string]: unknown }
 
-type Answer = Success | { readonly error: string; readonly zxid?: string; readonly value?: never }
+type SessionCallResult = SessionCallSuccess | { readonly error: string; readonly zxid?: string; readonly value?: never }
 
 /** The watches of a session. A server forgets them with the connection, so the client knows them too. */
 class Watches {
   readonly paths = { data: new Set<string>(), exists: new Set<string>(), children: new Set<string>() }
 
-  add(operation: Operation, answer: Result): void {
+  add(operation: ZooKeeperWireOperation, response: ZooKeeperWireResult): void {
     if (!("watch" in operation) || operation.watch !== true) return
-    if (answer.error !== undefined) return
-    const kind = operation.f === "children" ? "children" : answer.exists === false ? "exists" : "data"
+    if (response.error !== undefined) return
+    const kind = operation.f === "children" ? "children" : response.exists === false ? "exists" : "data"
     this.paths[kind].add(operation.path)
   }
 
@@ -31,7 +36,7 @@ class Watches {
    * A watch fires once. False if none is left: a session that moves may get two events for a node that is gone, one for its
    * value and one for its children, and ZooKeeper's own client shows only the first.
    */
-  fire({ event, path }: WatchEvent): boolean {
+  fire({ event, path }: WireWatchEvent): boolean {
     const { data, exists, children } = this.paths
     const kinds = [
       ...(event === "NodeChildrenChanged" ? [] : [data, exists]),
@@ -51,22 +56,22 @@ class Watches {
  *
  * Like ZooKeeper's own client, it takes its watches along when it moves to another server.
  */
-export class Session {
+export class ZooKeeperWireSession {
   readonly #listener: Listener
   readonly #options: Options
   readonly #watches = new Watches()
-  #ticket: Ticket
-  #connection: Connection | undefined
+  #credentials: SessionCredentials
+  #connection: ZooKeeperConnection | undefined
   #lastZxid = 0
 
   constructor(timeout: number, listener: Listener, options: Options = {}) {
-    this.#ticket = newTicket(timeout)
+    this.#credentials = newSessionCredentials(timeout)
     this.#listener = listener
     this.#options = options
   }
 
   get id(): string {
-    return hex(this.#ticket.id)
+    return hex(this.#credentials.id)
   }
 
   get isConnected(): boolean {
@@ -77,32 +82,32 @@ export class Session {
   async connect(port: number, host = "127.0.0.1"): Promise<"connected" | "expired" | undefined> {
     this.drop()
     // ZooKeeper's own client leaves a silent server after this time too.
-    const options = { timeout: (this.#ticket.timeout * 2) / 3, tls: this.#options.tls }
-    const connection: Connection | Trouble = await Connection.open({ host, port }, options, {
+    const options = { timeout: (this.#credentials.timeout * 2) / 3, tls: this.#options.tls }
+    const connection: ZooKeeperConnection | ConnectionError = await ZooKeeperConnection.open({ host, port }, options, {
       onWatch: (event) => {
         if (this.#watches.fire(event)) this.#listener.onWatch(event)
       },
       onClose: () => {
         if (this.#connection === connection) this.drop()
       },
-    }).catch(asTrouble)
-    if (connection instanceof Trouble) return undefined
-    const granted = await connection.handshake(this.#ticket, this.#lastZxid).catch(asTrouble)
-    if (granted instanceof Trouble) return undefined
+    }).catch(asConnectionError)
+    if (connection instanceof ConnectionError) return undefined
+    const granted = await connection.handshake(this.#credentials, this.#lastZxid).catch(asConnectionError)
+    if (granted instanceof ConnectionError) return undefined
     if (granted === "expired") return granted
-    this.#ticket = granted
+    this.#credentials = granted
     this.#connection = connection
     if (!this.#watches.isEmpty) void this.#send(requests.setWatches(this.#lastZxid, this.#watches.paths))
     return "connected"
   }
 
-  async call(operation: Operation): Promise<Answer> {
+  async call(operation: ZooKeeperWireOperation): Promise<SessionCallResult> {
     const reply = await this.#send(requests.operation(operation, this.#options))
     if (reply === undefined) return { error: "ConnectionLoss" }
     const { zxid, errors: _, ...result } = reply
     this.#lastZxid = Math.max(this.#lastZxid, zxid)
     this.#watches.add(operation, result)
-    return { ...result, zxid: hex(zxid) } as Answer
+    return { ...result, zxid: hex(zxid) } as SessionCallResult
   }
 
   /** Ends the session. False if nobody confirms it. */
@@ -121,8 +126,8 @@ export class Session {
     this.#listener.onDisconnect()
   }
 
-  async #send(request: Request): Promise<Reply | undefined> {
-    const reply = await this.#connection?.send(request).catch(asTrouble)
-    return reply instanceof Trouble ? undefined : reply
+  async #send(request: ZooKeeperWireRequest): Promise<ZooKeeperWireReply | undefined> {
+    const reply = await this.#connection?.send(request).catch(asConnectionError)
+    return reply instanceof ConnectionError ? undefined : reply
   }
 }

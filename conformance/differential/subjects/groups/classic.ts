@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import { errorCode } from "../../../../src/wire/kafka/errors.ts"
-import type { Requests } from "../../../../src/wire/kafka/messages.ts"
+import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
 import { mostly, step } from "../../subject.ts"
 import {
@@ -26,7 +26,7 @@ import { assignmentBytes, subscriptionBytes } from "./embedded.ts"
 const longMs = 300_000
 
 /** Sends a valid JoinGroup with some changes. A client learns nothing from a request under another name. */
-async function sendJoin(run: Run, client: Client, changes: Requests["JoinGroup"] = {}): Promise<void> {
+async function sendJoin(run: Run, client: Client, changes: KafkaRequests["JoinGroup"] = {}): Promise<void> {
   const { pair, groupId, logs } = run
   const request = {
     groupId,
@@ -65,7 +65,7 @@ const joinFlaws = {
   otherType: { protocolType: "connect" },
   noType: { protocolType: "" },
   reason: { reason: "because" },
-} satisfies Record<string, Requests["JoinGroup"]>
+} satisfies Record<string, KafkaRequests["JoinGroup"]>
 
 export const join = step(
   6,
@@ -106,7 +106,7 @@ export const join = step(
 async function sendSync(
   run: Run,
   client: Client,
-  changes: Requests["SyncGroup"] = {},
+  changes: KafkaRequests["SyncGroup"] = {},
   form: Parameters<typeof assignmentBytes>[0] = "plain",
 ): Promise<void> {
   const members = run.clients.filter(({ memberId }) => client.joined?.members.some((one) => one.memberId === memberId))

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import fc from "fast-check"
-import type { Connection } from "../../../../src/wire/kafka/connection.ts"
+import type { KafkaConnection } from "../../../../src/wire/kafka/connection.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
-import type { Answers } from "../../../../src/wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../../../src/wire/kafka/messages.ts"
 import type { Exchange } from "../../exchange.ts"
 import { ask } from "../../kafka.ts"
 import type { Pair } from "../../pair.ts"
@@ -19,11 +19,11 @@ export interface Client extends Role {
   memberId: string
   /** Or its generation. */
   epoch: number
-  owned: NonNullable<Answers["ConsumerGroupHeartbeat"]["assignment"]>["topicPartitions"]
+  owned: NonNullable<KafkaResponses["ConsumerGroupHeartbeat"]["assignment"]>["topicPartitions"]
   /** Its last JoinGroup until it has read the response, and its last SyncGroup. */
   join?: Exchange<"JoinGroup"> | undefined
   sync?: Exchange<"SyncGroup"> | undefined
-  joined?: Answers["JoinGroup"]
+  joined?: KafkaResponses["JoinGroup"]
 }
 
 /** A run with one topic and the consumers of one group. */
@@ -160,7 +160,7 @@ export async function electsAtRandom(run: Run, leaving: readonly Identity[], suc
 const polling = { tries: 500, pauseMs: 2 }
 
 /** Waits for work that Kafka does in another thread. If it never agrees with the served cluster, later requests show that. */
-export async function awaitKafka({ pair }: Run, read: (server: Connection) => Promise<unknown>): Promise<void> {
+export async function awaitKafka({ pair }: Run, read: (server: KafkaConnection) => Promise<unknown>): Promise<void> {
   const served = await read(pair.aside.served)
   for (let tries = 0; tries < polling.tries && (await read(pair.aside.kafka)) !== served; tries += 1)
     await sleep(polling.pauseMs)

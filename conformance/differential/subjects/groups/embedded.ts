@@ -1,13 +1,13 @@
 import { ByteWriter } from "../../../../src/wire/bytes.ts"
-import { type Struct, writeStruct } from "../../../../src/wire/kafka/codec.ts"
-import { array, bytes, type Fields, int32, string, structs } from "../../../../src/wire/kafka/fields.ts"
+import { type MessageStruct, writeStruct } from "../../../../src/wire/kafka/codec.ts"
+import { array, bytes, int32, string, structs, type WireFields } from "../../../../src/wire/kafka/fields.ts"
 
 // The bytes that classic consumers embed in JoinGroup and SyncGroup. They do not come from the server's codec, which is under test.
 
 const partitions = structs({ topic: string, partitions: array(int32) })
 const userData = bytes.nullable()
 
-function written(fields: Fields, version: number, value: Struct): Buffer {
+function written(fields: WireFields, version: number, value: MessageStruct): Buffer {
   const to = new ByteWriter().number("int16", version)
   writeStruct(to, fields, value, { version: Math.max(version, 0), isFlexible: false })
   return to.done()

@@ -1,13 +1,13 @@
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
 import { errorName } from "../../../../src/wire/kafka/errors.ts"
-import type { Requests } from "../../../../src/wire/kafka/messages.ts"
+import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
 import { ask } from "../../kafka.ts"
 import { mostly, type Step, step } from "../../subject.ts"
 import { topicFields } from "../logs.ts"
 import { awaitKafka, clientAt, electsAtRandom, isTargetDue, type Run, senderChoices, senderOf } from "./clients.ts"
 
-const malformed: readonly Requests["ConsumerGroupHeartbeat"][] = [
+const malformed: readonly KafkaRequests["ConsumerGroupHeartbeat"][] = [
   { groupId: "" },
   { groupId: " " },
   { instanceId: "" },

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { oneOf } from "../../../../src/oracle/strict/core/feature.ts"
-import type { Requests } from "../../../../src/wire/kafka/messages.ts"
+import type { KafkaRequests } from "../../../../src/wire/kafka/messages.ts"
 import { mostly, step } from "../../subject.ts"
 import { partitionsChoice, topicFields } from "../logs.ts"
 import { clientAt, groupChoice, groupIdOf, type Run, senderChoices, senderOf } from "./clients.ts"
@@ -29,7 +29,7 @@ type CommitChoices = {
 function commitOf(
   run: Run,
   { who, flaw, group, topics, partitions, offset, committedLeaderEpoch, length }: CommitChoices,
-): Requests["TxnOffsetCommit"] {
+): KafkaRequests["TxnOffsetCommit"] {
   const { epoch, ...sender } = senderOf(clientAt(run, who), flaw)
   const entries = partitions.map((partitionIndex) => ({
     partitionIndex,
@@ -59,7 +59,7 @@ async function publish({ pair, logs }: Run, { length }: CommitChoices): Promise<
   })
 }
 
-async function producerOf(run: Run): Promise<Requests["EndTxn"]> {
+async function producerOf(run: Run): Promise<KafkaRequests["EndTxn"]> {
   const transactionalId = run.pair.named("x")
   run.producer ??= await run.pair.call("InitProducerId", { transactionalId, transactionTimeoutMs: 300_000 })
   const { producerId = -1n, producerEpoch = -1 } = run.producer ?? {}

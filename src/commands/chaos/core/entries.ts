@@ -1,15 +1,15 @@
 import type { RunTimelineEntry } from "../types.ts"
-import { type EventsOf, exitText, type LifeData } from "./events.ts"
+import { describeExit, type EventsByKind, type LifecycleEventData } from "./events.ts"
 
 /** An event in words. `number` is its place among the events. */
-export type Entry = RunTimelineEntry & { readonly number: number }
+export type NumberedTimelineEntry = RunTimelineEntry & { readonly number: number }
 
-export const entry = (
-  kind: Entry["kind"],
-  { at, number }: Pick<Entry, "at" | "number">,
+export const newEntry = (
+  kind: NumberedTimelineEntry["kind"],
+  { at, number }: Pick<NumberedTimelineEntry, "at" | "number">,
   says: string,
   ...lanes: (string | undefined)[]
-): Entry => ({
+): NumberedTimelineEntry => ({
   kind,
   at,
   number,
@@ -18,11 +18,17 @@ export const entry = (
 })
 
 /** When instances start and end. */
-export const ofInstances = ({ start, exit, note }: EventsOf<LifeData>): readonly Entry[] => [
+export const describeInstances = ({
+  start,
+  exit,
+  note,
+}: EventsByKind<LifecycleEventData>): readonly NumberedTimelineEntry[] => [
   ...start.map((one) => ({
-    ...entry("life", one, `${one.instance} starts`, one.instance),
+    ...newEntry("life", one, `${one.instance} starts`, one.instance),
     until: exit.find(({ instance }) => instance === one.instance)?.at,
   })),
-  ...exit.filter(({ isAsked }) => !isAsked).map((one) => entry("error", one, exitText(one), one.instance)),
-  ...note.map((one) => entry("note", one, one.says, one.instance)),
+  ...exit
+    .filter(({ isRequested }) => !isRequested)
+    .map((one) => newEntry("error", one, describeExit(one), one.instance)),
+  ...note.map((one) => newEntry("note", one, one.message, one.instance)),
 ]

@@ -1,26 +1,26 @@
 /** The events that every run has. */
-export interface LifeData {
+export interface LifecycleEventData {
   start: { instance: string }
   /** Its first request, or its open port. */
   up: { instance: string }
   /** `clash` is a log line which says that another process has its port or its lock. */
   exit: {
     instance: string
-    isAsked: boolean
+    isRequested: boolean
     restarts: boolean
     error?: string | undefined
     clash?: string | undefined
   }
   /** `isFailure`: duplicates are to be expected from now on. */
-  note: { says: string; instance: string; isFailure?: boolean }
+  note: { message: string; instance: string; isFailure?: boolean }
   /** Quorate could not observe all that it needs. */
-  mishap: { says: string }
+  harnessError: { message: string }
 }
 
 /** `at` is in seconds from the start of the run. `number` orders the events of all kinds. */
-export type Stamped<Data> = Readonly<Data & { at: number; number: number }>
+export type StampedEvent<Data> = Readonly<Data & { at: number; number: number }>
 
-export type EventsOf<Data> = { readonly [Kind in keyof Data]: readonly Stamped<Data[Kind]>[] }
+export type EventsByKind<Data> = { readonly [Kind in keyof Data]: readonly StampedEvent<Data[Kind]>[] }
 
-export const exitText = ({ instance, error }: LifeData["exit"]): string =>
+export const describeExit = ({ instance, error }: LifecycleEventData["exit"]): string =>
   `${instance} terminates with ${error ?? "exit code 0"}`

@@ -1,22 +1,26 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Host, Running } from "./launch.ts"
+import type { InstanceHost, RunningInstance } from "./launch.ts"
 
 /** How long a function that stops an instance may take after the verdict. */
 const disposeMs = 30_000
 
-export interface Life {
+export interface InstanceLifecycle {
   crash(error?: unknown): void
   isAlive(): boolean
 }
 
-interface Manner {
+interface FunctionOptions {
   /** What to call an application that must run until it is stopped. */
   readonly service?: string
   beforeStop?(): Promise<void>
 }
 
 /** Nobody can kill a function. So a killed instance is cut off: its requests and its work wait until the verdict, and its reports do not count. */
-export function startFunction(start: (life: Life) => unknown, host: Host, { service, beforeStop }: Manner): Running {
+export function startFunction(
+  start: (life: InstanceLifecycle) => unknown,
+  host: InstanceHost,
+  { service, beforeStop }: FunctionOptions,
+): RunningInstance {
   let release: (() => void) | undefined
   let stopping: Promise<unknown> | undefined
   function end(error?: string): void {

@@ -1,17 +1,17 @@
 import { describeFileError } from "../../../support/file.ts"
 import { isMap } from "../../../support/text.ts"
-import { jsonIn } from "../judge/fields.ts"
-import type { Host, Running } from "./launch.ts"
+import { parseJson } from "../judge/fields.ts"
+import type { InstanceHost, RunningInstance } from "./launch.ts"
 import { hasGroups, startGroup } from "./process-group.ts"
 
 /** Takes a line with the field `quorate`, as data and as text. */
 type OnReport = (data: Readonly<Record<string, unknown>>, line: string) => void
 
 /** Starts the application's command, without a shell. */
-export function startProcess(command: readonly string[], host: Host, onReport: OnReport): Running {
+export function startProcess(command: readonly string[], host: InstanceHost, onReport: OnReport): RunningInstance {
   function take(line: string): void {
     // A logger may put a time before a report.
-    const data = line.includes('"quorate"') ? jsonIn(line.slice(line.indexOf("{"))) : undefined
+    const data = line.includes('"quorate"') ? parseJson(line.slice(line.indexOf("{"))) : undefined
     if (isMap(data) && "quorate" in data) onReport(data, line)
     else host.print(line)
   }

@@ -1,5 +1,5 @@
 /** What an instance reports to its run. */
-export interface Host {
+export interface InstanceHost {
   readonly env: NodeJS.ProcessEnv
   print(line: string): void
   /** It has ended, with an error or without. */
@@ -11,7 +11,7 @@ export interface Host {
 }
 
 /** One instance, in a process or in a function. */
-export interface Running {
+export interface RunningInstance {
   /** Asks it to stop. */
   stop(): void
   kill(): void

@@ -8,32 +8,34 @@ interface Fault {
 }
 
 /** A run that has ended. It has passed if it has no violation and is not undecided. */
-export interface Outcome {
+export interface FinishedRun {
   readonly plan: readonly Fault[]
   readonly fired: readonly Fault[]
   readonly skipped: readonly { readonly fault: Fault; readonly cause: string }[]
   readonly checks: Readonly<Partial<Record<string, number>>>
-  readonly breach?: { readonly property: string; readonly says: string; readonly mustRepeat: boolean } | undefined
-  readonly doubt?: { readonly cause: string; readonly says: string } | undefined
+  readonly violation?: { readonly property: string; readonly message: string; readonly mustRepeat: boolean } | undefined
+  readonly undecided?: { readonly cause: string; readonly message: string } | undefined
   readonly log: Pick<RunLog, "file" | "lines">
 }
 
-export type PlanOf<Run extends Outcome> = readonly Run["plan"][number][]
-export type KindOf<Run extends Outcome> = Run["plan"][number]["kind"]
-export type PropertyOf<Run extends Outcome> = NonNullable<Run["breach"]>["property"]
-export type FailureOf<Run extends Outcome = Outcome> = ShrunkFailure<PropertyOf<Run>, Run["plan"][number]>
-export type ReportOf<Run extends Outcome = Outcome> = FaultReport<PropertyOf<Run>, Run["plan"][number]>
+export type FaultPlanOf<Run extends FinishedRun> = readonly Run["plan"][number][]
+export type FaultKindOf<Run extends FinishedRun> = Run["plan"][number]["kind"]
+export type PropertyOf<Run extends FinishedRun> = NonNullable<Run["violation"]>["property"]
+export type FailureOf<Run extends FinishedRun = FinishedRun> = ShrunkFailure<PropertyOf<Run>, Run["plan"][number]>
+export type ReportOf<Run extends FinishedRun = FinishedRun> = FaultReport<PropertyOf<Run>, Run["plan"][number]>
 
 /** With `final`, the run has stalled and still waits. It may yet catch up. */
-export type Provisional<Run> = Run & { readonly final?: Promise<Run> }
-export type Failed<Run extends Outcome> = Provisional<Run> & { readonly breach: NonNullable<Run["breach"]> }
+export type ProvisionalRun<Run> = Run & { readonly final?: Promise<Run> }
+export type FailedChaosRun<Run extends FinishedRun> = ProvisionalRun<Run> & {
+  readonly violation: NonNullable<Run["violation"]>
+}
 
 /** The options that a search reads. */
-export interface SearchSetup<Run extends Outcome> {
-  readonly plan: PlanOf<Run> | undefined
+export interface SearchSetup<Run extends FinishedRun> {
+  readonly plan: FaultPlanOf<Run> | undefined
   readonly properties: readonly PropertyOf<Run>[]
-  readonly kinds: readonly KindOf<Run>[]
-  readonly requested: readonly KindOf<Run>[]
+  readonly kinds: readonly FaultKindOf<Run>[]
+  readonly requested: readonly FaultKindOf<Run>[]
   readonly parallel: number | undefined
   readonly seed?: number | undefined
   readonly budget?: number | undefined
@@ -45,15 +47,15 @@ export interface SearchSetup<Run extends Outcome> {
 }
 
 /** A plan, and how its run differs from the others. */
-export interface Job<Setup, Run extends Outcome> {
-  readonly plan: PlanOf<Run>
+export interface FaultPlanJob<Setup, Run extends FinishedRun> {
+  readonly plan: FaultPlanOf<Run>
   readonly changes?: Partial<Setup> | undefined
-  readonly isSecondChance?: boolean
+  readonly isRetry?: boolean
 }
 
 /** What the runner asks of one run. */
-export interface Order<Run extends Outcome> {
-  readonly plan: PlanOf<Run>
+export interface PlanRunRequest<Run extends FinishedRun> {
+  readonly plan: FaultPlanOf<Run>
   /** The value of `{run}`. */
   readonly run: number
   /** The number of earlier runs in this check. */
@@ -64,5 +66,7 @@ export interface Order<Run extends Outcome> {
   readonly onStall?: ((provisional: Run) => void) | undefined
 }
 
-export const hasPassed = ({ breach, doubt }: Pick<Outcome, "breach" | "doubt">): boolean => !breach && !doubt
-export const hasFailed = <Run extends Outcome>(played: Run): played is Failed<Run> => played.breach !== undefined
+export const hasPassed = ({ violation, undecided }: Pick<FinishedRun, "violation" | "undecided">): boolean =>
+  !violation && !undecided
+export const hasFailed = <Run extends FinishedRun>(result: Run): result is FailedChaosRun<Run> =>
+  result.violation !== undefined

@@ -1,16 +1,23 @@
 import { readdirSync, rmSync } from "node:fs"
 import { join } from "node:path"
 import { withLogFolder } from "./log.ts"
-import { hasPassed, type Job, type Order, type Outcome, type Provisional, type SearchSetup } from "./outcome.ts"
+import {
+  type FaultPlanJob,
+  type FinishedRun,
+  hasPassed,
+  type PlanRunRequest,
+  type ProvisionalRun,
+  type SearchSetup,
+} from "./outcome.ts"
 
-type Play<Setup, Run extends Outcome> = (setup: Setup, order: Order<Run>) => Promise<Run>
+type RunPlan<Setup, Run extends FinishedRun> = (setup: Setup, order: PlanRunRequest<Run>) => Promise<Run>
 
 /** Concurrent checks in one process must not get the same `{run}`. */
 let runs = 0
 
 /** Runs the plans of one check, and keeps the logs of the first run and of those that did not pass. */
-export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
-  readonly #play: Play<Setup, Run>
+export class PlanRunner<Setup extends SearchSetup<Run>, Run extends FinishedRun> {
+  readonly #runPlan: RunPlan<Setup, Run>
   readonly #folder: string
   readonly #start = performance.now()
   readonly #onProgress: Setup["onProgress"]
@@ -20,9 +27,9 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
   #phase = ""
   #line = ""
 
-  constructor(play: Play<Setup, Run>, logFolder: string, onProgress: Setup["onProgress"]) {
+  constructor(runPlan: RunPlan<Setup, Run>, logFolder: string, onProgress: Setup["onProgress"]) {
     this.#onProgress = onProgress
-    this.#play = play
+    this.#runPlan = runPlan
     this.#folder = logFolder
   }
 
@@ -31,35 +38,40 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
   }
 
   /** Reports the phase of the check, and what its oldest run is doing. */
-  tell(phase: string, step?: string): void {
+  reportProgress(phase: string, step?: string): void {
     const line = step ? `${phase}: ${step}` : phase
     if (line !== this.#line) this.#onProgress?.(line)
     this.#phase = phase
     this.#line = line
   }
 
-  async play(setup: Setup, { plan, changes }: Job<Setup, Run>, onStall?: (provisional: Run) => void): Promise<Run> {
+  async runPlan(
+    setup: Setup,
+    { plan, changes }: FaultPlanJob<Setup, Run>,
+    onStall?: (provisional: Run) => void,
+  ): Promise<Run> {
     const count = this.#count++
     const onStep = (step: string): void => {
       const isOldest = count === Math.min(...this.#open)
-      if (isOldest) this.tell(this.#phase, step)
+      if (isOldest) this.reportProgress(this.#phase, step)
     }
     this.#open.add(count)
     runs += 1
-    const played = await this.#play(
+    const result = await this.#runPlan(
       { ...setup, ...changes },
       { plan, run: runs, index: count, logFolder: this.#folder, onStep, onStall },
     )
     this.#open.delete(count)
-    if (count > 0 && (hasPassed(played) || played.doubt?.cause === "stopped")) rmSync(played.log.file, { force: true })
-    return played
+    if (count > 0 && (hasPassed(result) || result.undecided?.cause === "stopped"))
+      rmSync(result.log.file, { force: true })
+    return result
   }
 
   /** Runs jobs concurrently. Once `isEnough` returns true, or a job throws, the others are stopped and not counted. */
-  async playAll(
+  async runAll(
     setup: Setup,
-    next: () => Job<Setup, Run> | undefined,
-    isEnough: (played: Provisional<Run>, job: Job<Setup, Run>) => boolean,
+    next: () => FaultPlanJob<Setup, Run> | undefined,
+    isEnough: (result: ProvisionalRun<Run>, job: FaultPlanJob<Setup, Run>) => boolean,
     takesStalls = false,
   ): Promise<void> {
     let isOver = false
@@ -68,14 +80,14 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
       while (!shouldStop()) {
         const job = next()
         if (job === undefined) return
-        const played = await (takesStalls
+        const result = await (takesStalls
           ? this.#untilStall(setup, job, shouldStop)
-          : this.play({ ...setup, shouldStop }, job)
+          : this.runPlan({ ...setup, shouldStop }, job)
         ).catch((error) => {
           isOver = true
           throw error
         })
-        if (!shouldStop()) isOver = isEnough(played, job)
+        if (!shouldStop()) isOver = isEnough(result, job)
       }
     }
     for (const result of await Promise.allSettled(Array.from({ length: setup.parallel ?? 1 }, lane)))
@@ -83,12 +95,12 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
   }
 
   /** A run that has been returned as provisional goes on, although the others are stopped. */
-  #untilStall(setup: Setup, job: Job<Setup, Run>, shouldStop: () => boolean): Promise<Provisional<Run>> {
+  #untilStall(setup: Setup, job: FaultPlanJob<Setup, Run>, shouldStop: () => boolean): Promise<ProvisionalRun<Run>> {
     return new Promise((resolve, reject) => {
       let isReturned = false
       const own = { ...setup, shouldStop: () => (isReturned ? setup.shouldStop?.() === true : shouldStop()) }
-      const final = this.play(own, job, (provisional) => {
-        isReturned = provisional.breach?.mustRepeat === true
+      const final = this.runPlan(own, job, (provisional) => {
+        isReturned = provisional.violation?.mustRepeat === true
         if (isReturned) resolve({ ...provisional, final })
       })
       final.then(resolve, reject)
@@ -97,17 +109,17 @@ export class Player<Setup extends SearchSetup<Run>, Run extends Outcome> {
 }
 
 /** Gives a check its runner. Logs stay unless the check passes. */
-export const withPlayer = <
+export const withRunner = <
   Setup extends SearchSetup<Run>,
-  Run extends Outcome,
+  Run extends FinishedRun,
   Result extends { readonly verdict: string },
 >(
-  play: Play<Setup, Run>,
+  runPlan: RunPlan<Setup, Run>,
   { logs, onProgress }: NoInfer<Setup>,
-  check: (player: Player<Setup, Run>) => Promise<Result>,
+  check: (runner: PlanRunner<Setup, Run>) => Promise<Result>,
 ): Promise<Result> =>
   withLogFolder(logs, async (folder) => {
-    const result = await check(new Player(play, folder, onProgress))
+    const result = await check(new PlanRunner(runPlan, folder, onProgress))
     if (result.verdict === "passed") for (const name of readdirSync(folder)) rmSync(join(folder, name))
     return result
   })

@@ -1,12 +1,12 @@
-import type { EventsOf, LifeData, Stamped } from "./events.ts"
+import type { EventsByKind, LifecycleEventData, StampedEvent } from "./events.ts"
 
 /** The limit for each event kind. An application that loops could cause events without end. */
 const eventsMax = 200_000
 
-type Lists<Data> = { [Kind in keyof Data]: Stamped<Data[Kind]>[] }
+type Lists<Data> = { [Kind in keyof Data]: StampedEvent<Data[Kind]>[] }
 
 /** The append-only record of one run. The parts of a run share no other state. */
-export class Recorder<Data extends LifeData> {
+export class EventRecorder<Data extends LifecycleEventData> {
   readonly #events: Lists<Data>
   readonly #advice: string
   readonly #start = performance.now()
@@ -20,7 +20,7 @@ export class Recorder<Data extends LifeData> {
     this.#advice = advice
   }
 
-  get events(): EventsOf<Data> {
+  get events(): EventsByKind<Data> {
     return this.#events
   }
 
@@ -39,13 +39,13 @@ export class Recorder<Data extends LifeData> {
     if (this.#isSealed) return this.#count
     const event = { ...data, at: this.now, number: this.#count++ }
     if (this.#events[kind].length < eventsMax) this.#events[kind].push(event)
-    else if (kind !== "error" && this.#events.mishap.length === 0)
-      this.add("mishap", { says: `a run passed the limit of ${eventsMax} ${kind} events. ${this.#advice}` })
+    else if (kind !== "error" && this.#events.harnessError.length === 0)
+      this.add("harnessError", { message: `a run passed the limit of ${eventsMax} ${kind} events. ${this.#advice}` })
     for (const [wanted, listener] of this.#listeners) if (wanted === kind) listener(event as never)
     return event.number
   }
 
-  on<Kind extends keyof Data>(kind: Kind, listener: (event: Stamped<Data[Kind]>) => void): void {
+  on<Kind extends keyof Data>(kind: Kind, listener: (event: StampedEvent<Data[Kind]>) => void): void {
     this.#listeners.push([kind, listener])
   }
 }

@@ -1,8 +1,8 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { escapeControlCharacters } from "../../../support/printable.ts"
-import { environmentOf, filled, type Places } from "../options/placeholders.ts"
+import { buildEnvironment, fillPlaceholders, type PlaceholderValues } from "../options/placeholders.ts"
 import { startGroup } from "./process-group.ts"
-import { type Scene, until } from "./scene.ts"
+import { type ChaosRunContext, waitUntil } from "./scene.ts"
 
 /** An error message quotes only the end of the output, because the log has all of it. */
 const errorTail = { lines: 3, lineLength: 200 }
@@ -10,38 +10,38 @@ const errorTail = { lines: 3, lineLength: 200 }
 interface ShellOptions {
   /** Default: `startTimeout`. */
   readonly seconds?: number
-  readonly places?: Partial<Places>
+  readonly placeholders?: Partial<PlaceholderValues>
   /** Takes the standard output, which otherwise goes to the log. */
   onLine?(line: string): void
 }
 
 /** Runs the shell command of an option such as `--before-run`. Returns why it failed, with its last lines, or undefined. */
 export async function runShell(
-  scene: Scene,
+  context: ChaosRunContext,
   option: string,
   command: string,
   options: ShellOptions = {},
 ): Promise<string | undefined> {
-  const { setup, log } = scene
+  const { setup, log } = context
   const { seconds = setup.startTimeout, onLine } = options
-  const places = { ...scene.places, ...options.places }
+  const placeholders = { ...context.placeholders, ...options.placeholders }
   const last: string[] = []
   function print(line: string): void {
     log.print(option, line)
     last.push(line.trim().slice(0, errorTail.lineLength))
     if (last.length > errorTail.lines) last.shift()
   }
-  const group = startGroup([filled(command, places)], {
-    env: environmentOf(setup.env, places),
+  const group = startGroup([fillPlaceholders(command, placeholders)], {
+    env: buildEnvironment(setup.env, placeholders),
     shell: true,
     onOut: onLine ?? print,
     onErr: print,
   })
-  scene.defer(group.kill)
+  context.defer(group.kill)
   let isOver = false
   const error = await Promise.race([
     group.ended.then((how) => how && `failed with ${how}`),
-    until(scene, () => isOver, seconds).then(() => `did not end within the --start-timeout of ${seconds} s`),
+    waitUntil(context, () => isOver, seconds).then(() => `did not end within the --start-timeout of ${seconds} s`),
   ])
   isOver = true
   group.kill()
@@ -49,8 +49,8 @@ export async function runShell(
 }
 
 /** Runs the command of `--before-run`, and throws if it fails. */
-export async function prepare(scene: Scene): Promise<void> {
-  const { beforeRun, shouldStop } = scene.setup
-  const error = beforeRun && (await runShell(scene, "--before-run", beforeRun))
+export async function runBeforeRun(context: ChaosRunContext): Promise<void> {
+  const { beforeRun, shouldStop } = context.setup
+  const error = beforeRun && (await runShell(context, "--before-run", beforeRun))
   if (error && !shouldStop?.()) throw new QuorateError("USAGE", escapeControlCharacters(error))
 }

@@ -1,13 +1,13 @@
-import type { LifeData } from "./events.ts"
-import type { Running } from "./launch.ts"
-import { type Scene, until } from "./scene.ts"
+import type { LifecycleEventData } from "./events.ts"
+import type { RunningInstance } from "./launch.ts"
+import { type ChaosRunContext, waitUntil } from "./scene.ts"
 
-export interface Supervised {
+export interface SupervisedInstance {
   readonly name: string
   /** The value of `{instance}`, which stays the same after a restart. */
   readonly slot: number
   status: "running" | "paused" | "stopping" | "ended"
-  running?: Running
+  running?: RunningInstance
 }
 
 /** As long as Docker waits before it kills. */
@@ -18,48 +18,48 @@ const restartMs = 500
 const pollMs = 5
 
 /** How runtimes, Spring, Quarkus, Kafka Streams and embedded stores say that another process is in the way. */
-const clashes =
+const conflictPattern =
   /EADDRINUSE|address (already |is )?in use|port.* already (in use|bound)|only one usage of each socket|multiple instances|lock.* (held by|another process)|LOCK: Resource temporarily/i
 
 /** Starts, stops and restarts the instances of the application in one run. */
-export abstract class Supervisor<Instance extends Supervised> {
+export abstract class Supervisor<Instance extends SupervisedInstance> {
   protected readonly all: Instance[] = []
   /** Instances that are about to start. */
-  protected coming = 0
-  readonly #scene: Scene
+  protected pendingStarts = 0
+  readonly #context: ChaosRunContext
   #isClosed = false
 
   /** `release` frees what ended functions still wait for. */
-  constructor(scene: Scene, release?: () => void) {
-    this.#scene = scene
-    scene.defer(async () => {
+  constructor(context: ChaosRunContext, release?: () => void) {
+    this.#context = context
+    context.defer(async () => {
       await this.close(false)
       release?.()
       await Promise.all(this.all.map(({ running }) => running?.dispose?.()))
     })
   }
 
-  protected abstract instanceOf(basics: Supervised): Instance
-  protected abstract launch(instance: Instance): Promise<Running>
+  protected abstract createInstance(basics: SupervisedInstance): Instance
+  protected abstract launch(instance: Instance): Promise<RunningInstance>
 
   get living(): readonly Instance[] {
     return this.all.filter(({ status }) => status !== "ended")
   }
 
   async start(delayMs = 0, slot = 1): Promise<Instance | undefined> {
-    const { clock, journal } = this.#scene
-    this.coming += 1
+    const { clock, journal } = this.#context
+    this.pendingStarts += 1
     try {
       await clock.sleep(delayMs)
       if (this.#isClosed) return undefined
       const name = `instance ${this.all.length + 1}`
-      const instance = this.instanceOf({ name, slot, status: "running" })
+      const instance = this.createInstance({ name, slot, status: "running" })
       this.all.push(instance)
       journal.add("start", { instance: name })
       instance.running = await this.launch(instance)
       return instance
     } finally {
-      this.coming -= 1
+      this.pendingStarts -= 1
     }
   }
 
@@ -67,17 +67,17 @@ export abstract class Supervisor<Instance extends Supervised> {
     if (instance.status === "ended" || !instance.running) return
     instance.status = "stopping"
     instance.running.kill()
-    while (this.living.includes(instance)) await this.#scene.clock.sleep(pollMs)
+    while (this.living.includes(instance)) await this.#context.clock.sleep(pollMs)
   }
 
   async stop(instance: Instance): Promise<void> {
     if (instance.status !== "running") return
     instance.status = "stopping"
     instance.running?.stop()
-    if (await until(this.#scene, () => instance.status === "ended", stopSeconds)) return
-    this.#scene.journal.add("note", {
+    if (await waitUntil(this.#context, () => instance.status === "ended", stopSeconds)) return
+    this.#context.journal.add("note", {
       instance: instance.name,
-      says: `${instance.name} has not stopped in time, and is killed`,
+      message: `${instance.name} has not stopped in time, and is killed`,
       isFailure: true,
     })
     await this.kill(instance)
@@ -86,32 +86,33 @@ export abstract class Supervisor<Instance extends Supervised> {
   async pause(instance: Instance, ms: number): Promise<void> {
     const resume = instance.running?.pause()
     instance.status = "paused"
-    await this.#scene.clock.sleep(ms)
+    await this.#context.clock.sleep(ms)
     resume?.()
     if (instance.status === "paused") instance.status = "running"
-    this.#scene.journal.add("note", { instance: instance.name, says: `${instance.name} resumes` })
+    this.#context.journal.add("note", { instance: instance.name, message: `${instance.name} resumes` })
   }
 
   /** Ends all instances, and starts no more. All their reports have arrived after that. */
-  async close(isPolite: boolean): Promise<void> {
+  async close(isGraceful: boolean): Promise<void> {
     this.#isClosed = true
-    while (this.coming > 0) await this.#scene.clock.sleep(pollMs)
-    if (isPolite) await Promise.all(this.living.map((one) => this.stop(one)))
+    while (this.pendingStarts > 0) await this.#context.clock.sleep(pollMs)
+    if (isGraceful) await Promise.all(this.living.map((one) => this.stop(one)))
     await Promise.all(this.living.map((one) => this.kill(one)))
   }
 
-  protected exitOf({ name, status }: Instance, error: string | undefined): LifeData["exit"] {
-    const { setup, log } = this.#scene
-    const clash = log.lines.findLast(({ source, line }) => source === name && clashes.test(line))?.line.trim()
-    const isAsked = status === "stopping"
-    const restarts = !isAsked && (setup.restart === "always" || (setup.restart === "on-failure" && error !== undefined))
-    return { instance: name, isAsked, restarts, error, clash }
+  protected exitOf({ name, status }: Instance, error: string | undefined): LifecycleEventData["exit"] {
+    const { setup, log } = this.#context
+    const clash = log.lines.findLast(({ source, line }) => source === name && conflictPattern.test(line))?.line.trim()
+    const isRequested = status === "stopping"
+    const restarts =
+      !isRequested && (setup.restart === "always" || (setup.restart === "on-failure" && error !== undefined))
+    return { instance: name, isRequested, restarts, error, clash }
   }
 
   protected ended(instance: Instance, error: string | undefined): void {
     const exit = this.exitOf(instance, error)
     instance.status = "ended"
-    this.#scene.journal.add("exit", exit)
-    if (exit.restarts) this.start(restartMs, instance.slot).catch(this.#scene.fail)
+    this.#context.journal.add("exit", exit)
+    if (exit.restarts) this.start(restartMs, instance.slot).catch(this.#context.fail)
   }
 }

@@ -1,17 +1,17 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
 import { cached } from "../../../support/collections.ts"
-import type { LifeData } from "../core/events.ts"
-import type { Running } from "../core/launch.ts"
+import type { LifecycleEventData } from "../core/events.ts"
+import type { RunningInstance } from "../core/launch.ts"
 import { freePort, isListening, unusedListener } from "../core/ports.ts"
-import { type Supervised, Supervisor } from "../core/supervisor.ts"
-import { isFed } from "../judge/specification.ts"
-import { filled, type Places } from "../options/placeholders.ts"
-import type { Stage } from "../run/stage.ts"
-import { hostOf } from "./host.ts"
+import { type SupervisedInstance, Supervisor } from "../core/supervisor.ts"
+import { hasInputSource } from "../judge/specification.ts"
+import { fillPlaceholders, type PlaceholderValues } from "../options/placeholders.ts"
+import type { KafkaRunContext } from "../run/stage.ts"
+import { createHost } from "./host.ts"
 import { startCommand, startWithContext } from "./start.ts"
 
 /** Slot 1 is the instance that is always meant to run, and slot 2 an added one. */
-export interface Instance extends Supervised {
+export interface ApplicationInstance extends SupervisedInstance {
   /** Whether it has sent a request, or opened its port. */
   isUp?: boolean
   /** Whether it has begun to read its input. Without an input topic: to accept requests, or to write. */
@@ -27,43 +27,43 @@ export interface Instance extends Supervised {
 /** How long an instance still counts as starting after its first request, because it must join its group. */
 const joinSeconds = 15
 
-type Work = (instance: Instance, id: string) => Promise<void>
+type Work = (instance: ApplicationInstance, id: string) => Promise<void>
 
 /** The instances of the application in one run on Kafka. */
-export class Fleet extends Supervisor<Instance> {
+export class KafkaSupervisor extends Supervisor<ApplicationInstance> {
   /** An application that has always begun at broker 1 may have no other address. */
   knowsAllBrokers: boolean
-  readonly #senders = new WeakMap<object, Instance | undefined>()
-  readonly #stage: Stage
-  readonly #proxies: Places["proxies"]
+  readonly #senders = new WeakMap<object, ApplicationInstance | undefined>()
+  readonly #context: KafkaRunContext
+  readonly #proxies: PlaceholderValues["proxies"]
   readonly #work: Work
 
-  constructor(stage: Stage, proxies: Places["proxies"], work: Work) {
+  constructor(context: KafkaRunContext, proxies: PlaceholderValues["proxies"], work: Work) {
     // A consumer in a function stops only after its fetch or its join has ended.
-    super(stage, () => stage.cluster.drain())
-    this.#stage = stage
+    super(context, () => context.cluster.drain())
+    this.#context = context
     this.#proxies = proxies
     this.#work = work
-    this.knowsAllBrokers = typeof stage.setup.application === "function"
-    if (this.knowsAllBrokers) void stage.cluster.listeners.main?.close()
+    this.knowsAllBrokers = typeof context.setup.application === "function"
+    if (this.knowsAllBrokers) void context.cluster.listeners.main?.close()
   }
 
   get isStarting(): boolean {
     return (
-      this.coming > 0 ||
-      this.living.some(({ isAtWork, startsUntil }) => !isAtWork && this.#stage.journal.now < startsUntil)
+      this.pendingStarts > 0 ||
+      this.living.some(({ isAtWork, startsUntil }) => !isAtWork && this.#context.journal.now < startsUntil)
     )
   }
 
   /** On a fixed port, nothing tells the instances apart. Otherwise the main listener is that of the user's commands. */
-  senderOf({ listener, body }: CaughtRequest): Instance | undefined {
-    if (!this.#stage.setup.port) return this.all.find(({ name }) => name === listener)
+  senderOf({ listener, body }: CaughtRequest): ApplicationInstance | undefined {
+    if (!this.#context.setup.port) return this.all.find(({ name }) => name === listener)
     // A fetch can outlive its sender.
     return cached(this.#senders, body, () => this.living.at(-1) ?? this.all[0])
   }
 
-  see(instance: Instance, { api, broker }: CaughtRequest): void {
-    const { input, port } = this.#stage.setup
+  see(instance: ApplicationInstance, { api, broker }: CaughtRequest): void {
+    const { input, port } = this.#context.setup
     // On a fixed port, only a join is sure to come from an added instance.
     instance.isMember ||= api === "JoinGroup" || api === "ConsumerGroupHeartbeat"
     if (port && instance.slot > 1 && !instance.isMember) return
@@ -72,53 +72,59 @@ export class Fleet extends Supervisor<Instance> {
     this.#seeUp(instance)
   }
 
-  protected instanceOf(basics: Supervised): Instance {
-    return { ...basics, startsUntil: this.#stage.journal.now + this.#stage.setup.startTimeout, holds: new Set() }
+  protected createInstance(basics: SupervisedInstance): ApplicationInstance {
+    return { ...basics, startsUntil: this.#context.journal.now + this.#context.setup.startTimeout, holds: new Set() }
   }
 
-  protected async launch(instance: Instance): Promise<Running> {
-    const { setup, cluster, defer, fail } = this.#stage
+  protected async launch(instance: ApplicationInstance): Promise<RunningInstance> {
+    const { setup, cluster, defer, fail } = this.#context
     const { brokers } = setup.port
       ? cluster
       : await unusedListener(
           () => cluster.listen(instance.name),
           (one) => one.brokers,
         )
-    const port = instance.slot === 1 ? this.#stage.places.port : await freePort(defer)
-    const places = { ...this.#stage.places, brokers, port, instance: instance.slot, proxies: this.#proxies }
+    const port = instance.slot === 1 ? this.#context.placeholders.port : await freePort(defer)
+    const placeholders = {
+      ...this.#context.placeholders,
+      brokers,
+      port,
+      instance: instance.slot,
+      proxies: this.#proxies,
+    }
     const host = {
-      ...hostOf(this.#stage, instance, places),
+      ...createHost(this.#context, instance, placeholders),
       work: (id: string) => Promise.all(instance.holds).then(() => this.#work(instance, id)),
       ended: (error: string | undefined) => this.ended(instance, error),
     }
     if (setup.load !== undefined && setup.input.length === 0) this.#watchPort(instance, port).catch(fail)
     return typeof setup.application === "function"
-      ? startWithContext(setup.application, host, isFed(setup))
+      ? startWithContext(setup.application, host, hasInputSource(setup))
       : startCommand(
-          setup.application.map((part) => filled(part, places)),
+          setup.application.map((part) => fillPlaceholders(part, placeholders)),
           host,
         )
   }
 
   /** A service that is fed over HTTP may not connect to Kafka before its first request. */
-  async #watchPort(instance: Instance, port: number): Promise<void> {
-    while (instance.status !== "ended" && !(await isListening(port))) await this.#stage.clock.sleep(100)
+  async #watchPort(instance: ApplicationInstance, port: number): Promise<void> {
+    while (instance.status !== "ended" && !(await isListening(port))) await this.#context.clock.sleep(100)
     if (instance.status === "ended") return
     instance.isAtWork ||= instance.slot === 1
     this.#seeUp(instance)
   }
 
-  #seeUp(instance: Instance): void {
+  #seeUp(instance: ApplicationInstance): void {
     if (instance.isUp) return
     instance.isUp = true
-    instance.startsUntil = this.#stage.journal.now + joinSeconds
-    this.#stage.journal.add("up", { instance: instance.name })
+    instance.startsUntil = this.#context.journal.now + joinSeconds
+    this.#context.journal.add("up", { instance: instance.name })
   }
 
   /** An added instance that cannot start is a fault that did not take effect. */
-  protected override exitOf(instance: Instance, error: string | undefined): LifeData["exit"] {
+  protected override exitOf(instance: ApplicationInstance, error: string | undefined): LifecycleEventData["exit"] {
     const exit = super.exitOf(instance, error)
     if (instance.slot === 1) return exit
-    return { ...exit, restarts: false, isAsked: exit.isAsked || !instance.isMember || exit.clash !== undefined }
+    return { ...exit, restarts: false, isRequested: exit.isRequested || !instance.isMember || exit.clash !== undefined }
   }
 }

@@ -1,31 +1,35 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { faultKinds } from "../catalogue.ts"
-import type { Host } from "../core/launch.ts"
-import { type EventData, sinks, used } from "../judge/events.ts"
-import { environmentOf, type Places } from "../options/placeholders.ts"
-import type { Stage } from "../run/stage.ts"
+import type { InstanceHost } from "../core/launch.ts"
+import { type KafkaEventData, listUsed, sinks } from "../judge/events.ts"
+import { buildEnvironment, type PlaceholderValues } from "../options/placeholders.ts"
+import type { KafkaRunContext } from "../run/stage.ts"
 import type { ApplicationContext } from "../types.ts"
-import type { Instance } from "./fleet.ts"
+import type { ApplicationInstance } from "./fleet.ts"
 
-export interface KafkaHost extends Host, Omit<ApplicationContext, "crash" | "env"> {
+export interface KafkaInstanceHost extends InstanceHost, Omit<ApplicationContext, "crash" | "env"> {
   /** Waits until a consumer in this thread can be stopped safely. */
   untilSteady(): Promise<void>
 }
 
 /** Gives an instance its addresses, and turns its reports and its log into events. */
-export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<KafkaHost, "work" | "ended"> {
-  const { setup, journal, log } = stage
+export function createHost(
+  context: KafkaRunContext,
+  instance: ApplicationInstance,
+  placeholders: PlaceholderValues,
+): Omit<KafkaInstanceHost, "work" | "ended"> {
+  const { setup, journal, log } = context
   const { name, holds } = instance
-  const report = (what: EventData["report"]["what"]) => (id: string) => {
+  const report = (what: KafkaEventData["report"]["what"]) => (id: string) => {
     journal.add("report", { what, id, instance: name })
   }
   const output = (sink: string, value: string, claims?: string): void => {
     journal.add("output", { sink, slot: `${journal.events.output.length}`, key: null, value, claims, by: name })
   }
   return {
-    brokers: [...places.brokers],
-    bootstrapServers: places.brokers.join(),
-    env: environmentOf(setup.env, places),
+    brokers: [...placeholders.brokers],
+    bootstrapServers: placeholders.brokers.join(),
+    env: buildEnvironment(setup.env, placeholders),
     sent: report("sent"),
     acknowledged: report("acknowledged"),
     failed: report("failed"),
@@ -35,8 +39,9 @@ export function hostOf(stage: Stage, instance: Instance, places: Places): Omit<K
       const match = setup.processed?.exec(line)
       if (match) output(sinks.log, match.slice(1).find((group) => group !== undefined) ?? line)
     },
-    refuse: (message) => stage.fail(new QuorateError("USAGE", message)),
-    untilSteady: async () => (used(journal.events, "reads").length > 0 ? untilSteady(stage, instance) : undefined),
+    refuse: (message) => context.fail(new QuorateError("USAGE", message)),
+    untilSteady: async () =>
+      listUsed(journal.events, "reads").length > 0 ? untilSteady(context, instance) : undefined,
     silence() {
       let release = (): void => {}
       const hold = new Promise<void>((resolve) => {
@@ -57,7 +62,10 @@ const stepMs = 20
  * A consumer of kafkajs 2.2.4 that stops while its list of brokers changes loops forever, which would freeze the test runner. So
  * before a function is stopped, this waits until it has made some fetches in a row, without a fault and without looking for brokers.
  */
-async function untilSteady({ cluster, clock, journal }: Stage, { name, holds }: Instance): Promise<void> {
+async function untilSteady(
+  { cluster, clock, journal }: KafkaRunContext,
+  { name, holds }: ApplicationInstance,
+): Promise<void> {
   let fetches = 0
   const unwatch = cluster.watch(({ api, listener, isOpen }, moment) => {
     if (listener !== name) return

@@ -2,17 +2,17 @@ import { randomUUID } from "node:crypto"
 import { createServer } from "node:http"
 import { unescape as decoded } from "node:querystring"
 import { listen } from "../../../wire/listen.ts"
-import { addressText } from "../../../wire/url.ts"
-import { type Life, startFunction } from "../core/in-function.ts"
+import { formatAddress } from "../../../wire/url.ts"
+import { type InstanceLifecycle, startFunction } from "../core/in-function.ts"
 import { startProcess } from "../core/in-process.ts"
-import type { Running } from "../core/launch.ts"
+import type { RunningInstance } from "../core/launch.ts"
 import type { ApplicationContext } from "../types.ts"
-import type { KafkaHost } from "./host.ts"
+import type { KafkaInstanceHost } from "./host.ts"
 
 const reports = ["sent", "acknowledged", "failed", "processed"] as const
 
 /** `work` for a process: a request to this URL with the id at its end. The URL cannot be guessed. */
-async function openWorkPort(host: KafkaHost): Promise<{ readonly url: string; close(): Promise<void> }> {
+async function openWorkPort(host: KafkaInstanceHost): Promise<{ readonly url: string; close(): Promise<void> }> {
   const path = `/${randomUUID()}/`
   const http = createServer(async ({ url = "" }, response) => {
     const status = url.startsWith(path)
@@ -24,11 +24,11 @@ async function openWorkPort(host: KafkaHost): Promise<{ readonly url: string; cl
     response.writeHead(status, { "content-length": 0 }).end()
   })
   const { address, close } = await listen((socket) => http.emit("connection", socket))
-  return { url: `http://${addressText(address)}${path}`, close }
+  return { url: `http://${formatAddress(address)}${path}`, close }
 }
 
 /** A command prints its reports. */
-export async function startCommand(command: readonly string[], host: KafkaHost): Promise<Running> {
+export async function startCommand(command: readonly string[], host: KafkaInstanceHost): Promise<RunningInstance> {
   const work = await openWorkPort(host)
   const running = startProcess(command, { ...host, env: { ...host.env, QUORATE_WORK_URL: work.url } }, (data, line) => {
     const report = reports.find((one) => one === data.quorate)
@@ -45,10 +45,10 @@ export async function startCommand(command: readonly string[], host: KafkaHost):
 /** A function calls the methods of its argument. */
 export function startWithContext(
   start: (context: ApplicationContext) => unknown,
-  host: KafkaHost,
+  host: KafkaInstanceHost,
   isConsumer: boolean,
-): Running {
-  function contextOf({ crash, isAlive }: Life): ApplicationContext {
+): RunningInstance {
+  function createContext({ crash, isAlive }: InstanceLifecycle): ApplicationContext {
     const whileAlive = (report: (id: string) => void) => (id: string) => isAlive() && report(`${id}`)
     const { brokers, bootstrapServers, env } = host
     return {
@@ -64,7 +64,7 @@ export function startWithContext(
     }
   }
   return startFunction(
-    (life) => start(contextOf(life)),
+    (life) => start(createContext(life)),
     host,
     isConsumer ? { service: "a consumer", beforeStop: host.untilSteady } : {},
   )

@@ -18,7 +18,7 @@ import {
   worked,
 } from "../../../../test/chaos-events.ts"
 import type { ChaosOptions } from "../types.ts"
-import { isBlind } from "./baseline.ts"
+import { cannotDetectLoss } from "./baseline.ts"
 import { sinks } from "./events.ts"
 
 const abc = consumed("a b c")
@@ -30,14 +30,18 @@ const learnt = (options: ChaosOptions, runs: readonly Step[], input = abc) =>
 /** `runs` are the outputs without faults. Each row has those of a run with a kill. */
 function application(
   title: string,
-  { runs, fed: input = abc, ...options }: Omit<ChaosOptions, "runs"> & { runs: readonly Step[]; fed?: Step },
-  ...table: [title: string, steps: Step, says: string][]
+  {
+    runs,
+    inputSteps: input = abc,
+    ...options
+  }: Omit<ChaosOptions, "runs"> & { runs: readonly Step[]; inputSteps?: Step },
+  ...table: [title: string, steps: Step, message: string][]
 ): void {
   describe(title, () => {
-    test.each(table)("%s", (_, steps, says) => {
+    test.each(table)("%s", (_, steps, message) => {
       const spec = learnt(options, runs, input)
-      expect(spec.learnt?.baseline?.some(isBlind)).toBe(false)
-      expect(verdictText(runOf(spec, [input, fault("kill"), steps]))).toContain(says)
+      expect(spec.profile?.baseline?.some(cannotDetectLoss)).toBe(false)
+      expect(verdictText(runOf(spec, [input, fault("kill"), steps]))).toContain(message)
     })
   })
 }
@@ -142,7 +146,7 @@ application(
 
 application(
   "upserts",
-  { ...database, fed: consumed("k=new k=paid"), runs: [rows("k|paid")] },
+  { ...database, inputSteps: consumed("k=new k=paid"), runs: [rows("k|paid")] },
   ["an update in place", [rows("k|new k|paid"), removed(sinks.results, 0)], "passed"],
   ["a stale row", rows("k|new"), "same-as-baseline: in@1 is missing"],
 )
@@ -150,7 +154,7 @@ application(
 const joined = [consumed("a b"), inputs("a b", "paid"), committed(2, "paid")]
 application(
   "a join",
-  { input: ["in", "paid"], fed: joined, runs: [outputs("a b")] },
+  { input: ["in", "paid"], inputSteps: joined, runs: [outputs("a b")] },
   ["one side is poison", [worked("paid@1", "poison"), outputs("a")], "passed"],
   ["a lost pair", outputs("a"), "same-as-baseline: b is missing"],
 )
@@ -159,7 +163,13 @@ const tea = [rows("tea"), outputs("tea")]
 const jam = [rows("jam"), outputs("jam")]
 application(
   "an HTTP service",
-  { input: undefined, load: "load", results: "query", fed: [request("tea"), request("jam")], runs: [[tea, jam]] },
+  {
+    input: undefined,
+    load: "load",
+    results: "query",
+    inputSteps: [request("tea"), request("jam")],
+    runs: [[tea, jam]],
+  },
   ["a failed request", [tea, request("jam", "unknown")], "passed"],
   ["half of a failed request", [tea, request("jam", "unknown"), rows("jam")], "POST jam is missing from out"],
   ["an accepted request", tea, "same-as-baseline: POST jam is missing"],
@@ -177,7 +187,7 @@ test.each<[string, boolean, Step[]]>([
   ],
   ["a random row for each input", false, [rows("u v w"), rows("x y z")]],
 ])("a baseline of %s cannot see a loss: %s", (_, expected, runs) => {
-  expect(learnt(database, runs).learnt?.baseline?.map(isBlind)).toEqual([expected])
+  expect(learnt(database, runs).profile?.baseline?.map(cannotDetectLoss)).toEqual([expected])
 })
 
 test("a difference without any fault is no violation", () => {
@@ -189,7 +199,7 @@ const balances = (...all: [number, string][]) => outputs(all.map(([count, time])
 application(
   "a count with the latest time in Kafka Streams",
   {
-    fed: consumed(["mon", "tue", "wed"].map((time) => ["n", { time }])),
+    inputSteps: consumed(["mon", "tue", "wed"].map((time) => ["n", { time }])),
     runs: [[balances([1, "mon"], [2, "tue"], [3, "wed"]), outputs("n=3", "sums-changelog")]],
     allowOvercount: true,
   },

@@ -1,11 +1,11 @@
-import { fieldsOf, isIdField, isNumeric } from "./fields.ts"
-import type { Appearance, Ledger } from "./ledger.ts"
-import { isDeadLetter, isEvidence, type Specification } from "./specification.ts"
+import { isIdField, isNumeric, parseFields } from "./fields.ts"
+import type { MatchedOutput, RecordLedger } from "./ledger.ts"
+import { isDeadLetter, isEvidence, type RunSpecification } from "./specification.ts"
 
 /** What the runs without faults agree on, for one sink. */
 export interface SinkBaseline {
   readonly sink: string
-  readonly outputs: readonly Appearance[]
+  readonly outputs: readonly MatchedOutput[]
   /** Whether the outputs name their inputs, and each run has the same ones. */
   readonly isTraced: boolean
   /** In these fields, each run has the same set of outputs. */
@@ -23,53 +23,53 @@ export interface SinkBaseline {
   readonly isDrifting: boolean
 }
 
-export type Baseline = readonly SinkBaseline[]
+export type OutputBaseline = readonly SinkBaseline[]
 
 /** Stands for the input that an output belongs to. */
 export const inputField = "its input"
 
 /** The order within an array can depend on the order of processing, so it is not compared. */
-export function valueIn({ output, ids }: Appearance, field: string): string | undefined {
-  const values = field === inputField ? ids : fieldsOf(output).get(field)
+export function valueIn({ output, ids }: MatchedOutput, field: string): string | undefined {
+  const values = field === inputField ? ids : parseFields(output).get(field)
   return values?.length === 1 ? values[0] : values?.toSorted().join()
 }
 
-export const signatureOf = (one: Appearance, fields: readonly string[]): string =>
+export const signatureOf = (one: MatchedOutput, fields: readonly string[]): string =>
   JSON.stringify(fields.map((field) => valueIn(one, field)))
 
-export const lastOfEachKey = (outputs: readonly Appearance[]): ReadonlyMap<string | null, Appearance> =>
+export const lastOfEachKey = (outputs: readonly MatchedOutput[]): ReadonlyMap<string | null, MatchedOutput> =>
   new Map(outputs.filter(({ output }) => output.key !== null).map((one) => [one.output.key, one]))
 
 /** The values of a field. Outputs without the field, such as tombstones, are skipped. */
-const valuesIn = (outputs: readonly Appearance[], field: string): readonly string[] =>
+const valuesIn = (outputs: readonly MatchedOutput[], field: string): readonly string[] =>
   outputs.map((one) => valueIn(one, field)).filter((value) => value !== undefined)
 
-const isNumber = (outputs: readonly Appearance[], field: string): boolean =>
+const isNumber = (outputs: readonly MatchedOutput[], field: string): boolean =>
   field !== inputField && valuesIn(outputs, field).every(isNumeric)
 
-export const maximumOf = (outputs: readonly Appearance[], field: string): number =>
+export const findMaximum = (outputs: readonly MatchedOutput[], field: string): number =>
   valuesIn(outputs, field)
     .filter(isNumeric)
     .reduce((most, value) => Math.max(most, Number(value)), Number.NEGATIVE_INFINITY)
 
 /** The numbers that count or sum something. The others are ids, as the first column is in rows of numbers only. */
-export function amountsAmong(fields: readonly string[], outputs: readonly Appearance[]): readonly string[] {
+export function findAmountFields(fields: readonly string[], outputs: readonly MatchedOutput[]): readonly string[] {
   const numbers = fields.filter((field) => isNumber(outputs, field))
   const hasIdColumn = outputs.length > 1 && numbers.length === fields.length
   return numbers.filter((field) => !isIdField(field) && !(hasIdColumn && field === "column 1"))
 }
 
-type Runs = readonly (readonly Appearance[])[]
+type Runs = readonly (readonly MatchedOutput[])[]
 
-const agree = (runs: Runs, summary: (outputs: readonly Appearance[]) => unknown): boolean =>
+const agree = (runs: Runs, summary: (outputs: readonly MatchedOutput[]) => unknown): boolean =>
   new Set(runs.map(summary)).size === 1
-const signatures = (outputs: readonly Appearance[], fields: readonly string[]): readonly string[] =>
+const signatures = (outputs: readonly MatchedOutput[], fields: readonly string[]): readonly string[] =>
   outputs.map((one) => signatureOf(one, fields)).sort()
-const variety = (outputs: readonly Appearance[], fields: readonly string[]): number =>
+const countDistinct = (outputs: readonly MatchedOutput[], fields: readonly string[]): number =>
   new Set(signatures(outputs, fields)).size
 
 /** Takes each candidate with which the runs still agree. */
-function stableAmong(candidates: readonly string[], runs: Runs): readonly string[] {
+function findStableFields(candidates: readonly string[], runs: Runs): readonly string[] {
   const stable: string[] = []
   for (const field of candidates)
     if (agree(runs, (outputs) => [...new Set(signatures(outputs, [...stable, field]))].join())) stable.push(field)
@@ -77,17 +77,19 @@ function stableAmong(candidates: readonly string[], runs: Runs): readonly string
 }
 
 /** Ids from a sequence. They agree if inputs always come in one order, but a rollback or a restart leaves gaps. */
-function isSerial(outputs: readonly Appearance[], field: string): boolean {
+function isSerial(outputs: readonly MatchedOutput[], field: string): boolean {
   if (!(isIdField(field) || field === "column 1") || !isNumber(outputs, field)) return false
   const values = new Set(valuesIn(outputs, field))
-  const last = maximumOf(outputs, field)
-  return values.size >= variety(outputs, [inputField]) && [...values].every((one) => Number(one) > last - values.size)
+  const last = findMaximum(outputs, field)
+  return (
+    values.size >= countDistinct(outputs, [inputField]) && [...values].every((one) => Number(one) > last - values.size)
+  )
 }
 
 /** An aggregate often keeps the latest time of its inputs. That looks like an id, until an input is delivered again. */
 const isTime = (field: string): boolean => /([tT]ime(stamp)?|[dD]ate|At|_at|\bts)$/.test(field)
 
-function isTracedIn(sink: string, ledgers: readonly Ledger[], runs: Runs, hasCache: boolean): boolean {
+function isTracedIn(sink: string, ledgers: readonly RecordLedger[], runs: Runs, hasCache: boolean): boolean {
   const isMatched = ledgers.every(({ matches, missing }) => {
     const { links = [], rivals, isGuess } = matches.get(sink) ?? {}
     return links.some((link) => !(hasCache && isTime(link))) && !rivals && (!isGuess || missing.length === 0)
@@ -95,23 +97,28 @@ function isTracedIn(sink: string, ledgers: readonly Ledger[], runs: Runs, hasCac
   return isMatched && agree(runs, (outputs) => [...new Set(outputs.flatMap(({ ids }) => ids))].sort().join())
 }
 
-type Compared = Pick<SinkBaseline, "fields" | "lastFields" | "totals" | "isTable" | "hasCounts">
+type ComparedFields = Pick<SinkBaseline, "fields" | "lastFields" | "totals" | "isTable" | "hasCounts">
 
-function comparedAmong(wanted: readonly string[], runs: Runs, isTraced: boolean, hasCache: boolean): Compared {
+function chooseComparedFields(
+  wanted: readonly string[],
+  runs: Runs,
+  isTraced: boolean,
+  hasCache: boolean,
+): ComparedFields {
   const [outputs = []] = runs
   // A serial number agrees as a set, but would then rule out the fields that say what an output is. So numbers come last.
   const numbers = wanted.filter((field) => field !== "key" && isNumber(outputs, field))
   const candidates = [...wanted.filter((field) => !numbers.includes(field)), ...numbers]
-  const stable = stableAmong(isTraced ? [inputField, ...candidates] : candidates, runs)
+  const stable = findStableFields(isTraced ? [inputField, ...candidates] : candidates, runs)
   const ends = runs.map((one) => [...lastOfEachKey(one).values()])
-  const lastFields = stable.includes("key") ? stableAmong(candidates, ends) : []
-  const merged = hasCache && !isTraced ? [...amountsAmong(lastFields, outputs), ...lastFields.filter(isTime)] : []
+  const lastFields = stable.includes("key") ? findStableFields(candidates, ends) : []
+  const merged = hasCache && !isTraced ? [...findAmountFields(lastFields, outputs), ...lastFields.filter(isTime)] : []
   const fields = stable.filter((field) => !merged.includes(field))
-  const totals = amountsAmong(wanted, outputs).filter(
+  const totals = findAmountFields(wanted, outputs).filter(
     (field) =>
       ![...fields, ...lastFields].includes(field) &&
-      variety(outputs, [field]) > outputs.length / 2 &&
-      agree(runs, (one) => maximumOf(one, field)),
+      countDistinct(outputs, [field]) > outputs.length / 2 &&
+      agree(runs, (one) => findMaximum(one, field)),
   )
   const isTable = !fields.includes(inputField) && lastFields.some((field) => !fields.includes(field))
   const isBatched = isTraced && !fields.includes(inputField)
@@ -129,39 +136,39 @@ function comparedAmong(wanted: readonly string[], runs: Runs, isTraced: boolean,
 /** Larger numbers are taken to be timestamps. */
 const amountMax = 1e9
 
-function sinkBaselineOf(sink: string, ledgers: readonly Ledger[], spec: Specification): SinkBaseline {
-  const isOwn = ({ output }: Appearance): boolean => output.sink === sink
+function learnSinkBaseline(sink: string, ledgers: readonly RecordLedger[], spec: RunSpecification): SinkBaseline {
+  const isOwn = ({ output }: MatchedOutput): boolean => output.sink === sink
   const runs = ledgers.map(({ stored }) => stored.filter(isOwn))
   // The stores of Kafka Streams have a cache, which merges more updates after a fault.
   const hasCache = ledgers.some(({ matches }) => [...matches.keys()].some((topic) => topic.endsWith("-changelog")))
   const [outputs = []] = runs
   const isTraced = isTracedIn(sink, ledgers, runs, hasCache)
-  const all = [...new Set(runs.flat().flatMap(({ output }) => [...fieldsOf(output).keys()]))].filter(
+  const all = [...new Set(runs.flat().flatMap(({ output }) => [...parseFields(output).keys()]))].filter(
     (field) => !field.startsWith("header ") && !isDeadLetter(spec, sink),
   )
   const wanted = all.filter(
     (field) =>
       !spec.ignore.some((name) => `${field}.`.startsWith(`${name}.`)) && !(isTraced && isSerial(outputs, field)),
   )
-  const compared = comparedAmong(wanted, runs, isTraced, hasCache)
+  const compared = chooseComparedFields(wanted, runs, isTraced, hasCache)
   const leftOut = all.filter(
     (field) => ![...compared.fields, ...compared.lastFields, ...compared.totals].includes(field),
   )
-  const amounts = amountsAmong(wanted, outputs).filter((field) => maximumOf(outputs, field) < amountMax)
+  const amounts = findAmountFields(wanted, outputs).filter((field) => findMaximum(outputs, field) < amountMax)
   const isUpdated = !compared.hasCounts || ledgers.some(({ history }) => history.filter(isOwn).length > outputs.length)
   const isDrifting = isUpdated && amounts.length > 0 && amounts.every((field) => leftOut.includes(field))
   return { sink, outputs, isTraced, ...compared, leftOut, isDrifting }
 }
 
 /** Learns the specification from runs without faults on the same input. For dead letters, it records only which inputs they contain. */
-export const baselineOf = (ledgers: readonly Ledger[], spec: Specification): Baseline =>
+export const learnBaseline = (ledgers: readonly RecordLedger[], spec: RunSpecification): OutputBaseline =>
   [...new Set(ledgers.flatMap(({ stored }) => stored.map(({ output }) => output.sink)))]
     .filter((sink) => isEvidence(spec, sink))
-    .map((sink) => sinkBaselineOf(sink, ledgers, spec))
+    .map((sink) => learnSinkBaseline(sink, ledgers, spec))
     .filter(({ sink, isTraced }) => isTraced || !isDeadLetter(spec, sink))
 
 /** Whether a baseline compares too little to notice a lost input. */
-export function isBlind({
+export function cannotDetectLoss({
   outputs,
   isTraced,
   isDrifting,
@@ -172,7 +179,7 @@ export function isBlind({
   leftOut,
 }: SinkBaseline): boolean {
   if (isTraced || totals.length > 0 || leftOut.length === 0) return false
-  const isTelling = (field: string): boolean =>
-    field !== "key" && (isNumber(outputs, field) || variety(outputs, [field]) > 1)
-  return isDrifting || !((hasCounts && outputs.length > 1) || [...fields, ...lastFields].some(isTelling))
+  const isInformative = (field: string): boolean =>
+    field !== "key" && (isNumber(outputs, field) || countDistinct(outputs, [field]) > 1)
+  return isDrifting || !((hasCounts && outputs.length > 1) || [...fields, ...lastFields].some(isInformative))
 }

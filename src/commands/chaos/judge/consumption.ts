@@ -1,37 +1,41 @@
 import { groupBy } from "../../../support/collections.ts"
-import { type Events, livingIn, used } from "./events.ts"
-import type { Input } from "./ledger.ts"
-import { isDeadLetter, type Specification } from "./specification.ts"
+import { findRunningInstances, type KafkaRunEvents, listUsed } from "./events.ts"
+import type { InputRecordEvent } from "./ledger.ts"
+import { isDeadLetter, type RunSpecification } from "./specification.ts"
 
 /** How far the application has got in its topics. */
-export interface Consumption {
-  isCommitted(record: Pick<Input, "place">): boolean
+export interface ConsumerProgress {
+  isCommitted(record: Pick<InputRecordEvent, "place">): boolean
   /** How often a fetch has returned it. An HTTP request is delivered once. */
-  deliveries(input: Input): number
+  deliveries(input: InputRecordEvent): number
   /** Whether Kafka will not deliver it again. */
-  isConsumed(input: Input): boolean
+  isConsumed(input: InputRecordEvent): boolean
   /** Whether nothing in Kafka will make the application work on it again. */
-  isPassed(input: Input): boolean
+  isPassed(input: InputRecordEvent): boolean
   /** A topic that the application writes and consumes, and has not caught up with. An input may be waiting there. */
   readonly backlog: string | undefined
 }
 
-export function consumptionOf(events: Events, inputs: readonly Input[], spec: Specification): Consumption {
+export function computeConsumerProgress(
+  events: KafkaRunEvents,
+  inputs: readonly InputRecordEvent[],
+  spec: RunSpecification,
+): ConsumerProgress {
   const committed = new Map(events.commit.map(({ partition, to }) => [partition, to]))
   const fetches = groupBy(events.fetch, ({ partition }) => partition)
-  const living = livingIn(events).map(({ instance }) => instance)
-  const inner = used(events, "commits").filter((topic) => !isDeadLetter(spec, topic))
-  const isCommitted = ({ place }: Pick<Input, "place">): boolean =>
+  const living = findRunningInstances(events).map(({ instance }) => instance)
+  const inner = listUsed(events, "commits").filter((topic) => !isDeadLetter(spec, topic))
+  const isCommitted = ({ place }: Pick<InputRecordEvent, "place">): boolean =>
     !place || place.offset < (committed.get(place.partition) ?? 0)
   const backlog = events.output.find((output) => inner.includes(output.sink) && !isCommitted(output))?.sink
   const starts = new Map<string, number>()
   for (const { instance, partition, from } of events.fetch)
     if (living.includes(instance)) starts.set(partition, Math.min(from, starts.get(partition) ?? from))
   /** The running instances began to read behind it, as they do without a committed offset and with `latest`. */
-  const isSkipped = ({ place }: Input): boolean =>
+  const isSkipped = ({ place }: InputRecordEvent): boolean =>
     place !== undefined && place.offset < (starts.get(place.partition) ?? 0)
   const cleaned = new Set(events.cleaned.map(({ id }) => id))
-  const isConsumed = (input: Input): boolean =>
+  const isConsumed = (input: InputRecordEvent): boolean =>
     input.outcome !== "offered" && (isCommitted(input) || isSkipped(input) || cleaned.has(input.id))
   // In a join, an input waits for its partner in another topic.
   const mayWait = backlog !== undefined || (spec.input.length > 1 && !inputs.every(isConsumed))

@@ -1,23 +1,23 @@
 import { groupBy } from "../../../support/collections.ts"
 import { formatCount, truncateLine } from "../../../support/text.ts"
 import {
-  amountsAmong,
+  findAmountFields,
+  findMaximum,
   inputField,
   lastOfEachKey,
-  maximumOf,
   type SinkBaseline,
   signatureOf,
   valueIn,
 } from "./baseline.ts"
-import type { Consumption } from "./consumption.ts"
-import type { Content, Events } from "./events.ts"
-import { fieldsOf, isBinary } from "./fields.ts"
-import type { Appearance, Ledger } from "./ledger.ts"
-import { isDeadLetter, type Specification } from "./specification.ts"
+import type { ConsumerProgress } from "./consumption.ts"
+import type { KafkaRunEvents, RecordContent } from "./events.ts"
+import { isBinary, parseFields } from "./fields.ts"
+import type { MatchedOutput, RecordLedger } from "./ledger.ts"
+import { isDeadLetter, type RunSpecification } from "./specification.ts"
 
 /** How a run differs from the baseline. */
-export interface Difference {
-  readonly says: string
+export interface BaselineDifference {
+  readonly message: string
   readonly id?: string | undefined
   /** An output is absent. */
   readonly isLoss?: boolean
@@ -25,28 +25,30 @@ export interface Difference {
   readonly isBehind?: boolean
 }
 
-function valueText(content: Content): string {
+function formatValue(content: RecordContent): string {
   const text =
-    fieldsOf(content).size <= 2 && isBinary(content.value ?? "") ? fieldsOf(content).get("value")?.[0] : content.value
+    parseFields(content).size <= 2 && isBinary(content.value ?? "")
+      ? parseFields(content).get("value")?.[0]
+      : content.value
   return truncateLine(text && /^[{[\d]/.test(text) ? text : JSON.stringify(text ?? null), 100)
 }
 
-export const contentText = (content: Content): string =>
-  `${content.key === null ? "" : `the key ${truncateLine(JSON.stringify(content.key), 60)} and `}the value ${valueText(content)}`
+export const formatContent = (content: RecordContent): string =>
+  `${content.key === null ? "" : `the key ${truncateLine(JSON.stringify(content.key), 60)} and `}the value ${formatValue(content)}`
 
-const idOf = ({ isTraced }: SinkBaseline, { ids }: Appearance): string | undefined => (isTraced ? ids[0] : undefined)
-const bySignature = (outputs: readonly Appearance[], fields: readonly string[]) =>
+const idOf = ({ isTraced }: SinkBaseline, { ids }: MatchedOutput): string | undefined => (isTraced ? ids[0] : undefined)
+const bySignature = (outputs: readonly MatchedOutput[], fields: readonly string[]) =>
   groupBy(outputs, (one) => signatureOf(one, fields))
 
-type Check = (expected: SinkBaseline, found: readonly Appearance[]) => Difference | undefined
+type Check = (expected: SinkBaseline, found: readonly MatchedOutput[]) => BaselineDifference | undefined
 
-const lostInput: Check = (expected, found) => {
+const findLostInput: Check = (expected, found) => {
   const present = new Set(found.flatMap(({ ids }) => ids))
   const id = expected.isTraced ? expected.outputs.flatMap(({ ids }) => ids).find((one) => !present.has(one)) : undefined
-  return id === undefined ? undefined : { id, isLoss: true, says: `${id} is missing from ${expected.sink}` }
+  return id === undefined ? undefined : { id, isLoss: true, message: `${id} is missing from ${expected.sink}` }
 }
 
-const lastValue: Check = (expected, found) => {
+const findWrongLastValue: Check = (expected, found) => {
   const { sink, outputs, lastFields } = expected
   if (lastFields.length === 0) return undefined
   // An old output that is delivered again is not a new value.
@@ -58,106 +60,106 @@ const lastValue: Check = (expected, found) => {
       return {
         id: idOf(expected, wanted),
         isBehind: bySignature(outputs, lastFields).has(signatureOf(last, lastFields)),
-        says: `the last value of ${JSON.stringify(key)} in ${sink} is ${valueText(last.output)}, but ${valueText(wanted.output)} without faults`,
+        message: `the last value of ${JSON.stringify(key)} in ${sink} is ${formatValue(last.output)}, but ${formatValue(wanted.output)} without faults`,
       }
   }
   return undefined
 }
 
 /** The unexpected output that has the most in common with a missing one. */
-function standInFor(
-  wanted: Appearance,
+function findClosestOutput(
+  wanted: MatchedOutput,
   { outputs, fields }: SinkBaseline,
-  found: readonly Appearance[],
-): Appearance | undefined {
+  found: readonly MatchedOutput[],
+): MatchedOutput | undefined {
   const known = bySignature(outputs, fields)
-  const likeness = (one: Appearance): number =>
+  const likeness = (one: MatchedOutput): number =>
     fields.filter((field) => valueIn(one, field) === valueIn(wanted, field)).length
   return found
     .filter((one) => !known.has(signatureOf(one, fields)))
     .sort((one, other) => likeness(other) - likeness(one))[0]
 }
 
-const missingOutput: Check = (expected, found) => {
+const findMissingOutput: Check = (expected, found) => {
   const { sink, outputs, fields, hasCounts } = expected
   const present = bySignature(found, fields)
   for (const [signature, same] of bySignature(outputs, fields)) {
     const [wanted] = same
     const count = present.get(signature)?.length ?? 0
     if (count >= (hasCounts ? same.length : 1)) continue
-    const other = standInFor(wanted, expected, found)
-    const what = contentText(wanted.output)
-    let says = `the output with ${what} is missing from ${sink}`
-    if (other) says = `in ${sink} there is ${contentText(other.output)}, but ${what} without faults`
+    const other = findClosestOutput(wanted, expected, found)
+    const what = formatContent(wanted.output)
+    let message = `the output with ${what} is missing from ${sink}`
+    if (other) message = `in ${sink} there is ${formatContent(other.output)}, but ${what} without faults`
     else if (count > 0)
-      says = `${sink} got ${formatCount(count, "output")} like that with ${what}, but ${same.length} without faults`
-    return { id: idOf(expected, wanted), isLoss: !other, says }
+      message = `${sink} got ${formatCount(count, "output")} like that with ${what}, but ${same.length} without faults`
+    return { id: idOf(expected, wanted), isLoss: !other, message }
   }
   return undefined
 }
 
-const extraOutput: Check = (expected, found) => {
+const findExtraOutput: Check = (expected, found) => {
   const fields = expected.fields.includes("key") ? ["key"] : expected.fields
   const known = bySignature(expected.outputs, fields)
   const extra = found.find((one) => !known.has(signatureOf(one, fields)))
   return (
     extra && {
       id: idOf(expected, extra),
-      says: `in ${expected.sink} there is ${contentText(extra.output)}, which no run without faults had`,
+      message: `in ${expected.sink} there is ${formatContent(extra.output)}, which no run without faults had`,
     }
   )
 }
 
 /** Within each group of outputs that are the same in `by`, the numbers must reach their maximum of the baseline. */
-function shortfall(
+function findShortfall(
   { sink, outputs }: SinkBaseline,
-  found: readonly Appearance[],
+  found: readonly MatchedOutput[],
   numbers: readonly string[],
   by: readonly string[],
-): Difference | undefined {
+): BaselineDifference | undefined {
   const present = bySignature(found, by)
   for (const [signature, wanted] of bySignature(outputs, by))
     for (const field of numbers) {
-      const most = maximumOf(wanted, field)
-      const reached = maximumOf(present.get(signature) ?? [], field)
+      const most = findMaximum(wanted, field)
+      const reached = findMaximum(present.get(signature) ?? [], field)
       const of = by.map((one) => valueIn(wanted[0], one)).join(" ")
       if (reached < most)
         return {
           isBehind: true,
-          says: `${field}${of && ` of ${of}`} in ${sink} reaches only ${reached}, but ${most} without faults`,
+          message: `${field}${of && ` of ${of}`} in ${sink} reaches only ${reached}, but ${most} without faults`,
         }
     }
   return undefined
 }
 
-const lowTotal: Check = (expected, found) => shortfall(expected, found, expected.totals, [])
+const findLowTotal: Check = (expected, found) => findShortfall(expected, found, expected.totals, [])
 
-const anyDifference: Check = (expected, found) =>
-  lostInput(expected, found) ??
-  lastValue(expected, found) ??
-  missingOutput(expected, found) ??
-  extraOutput(expected, found) ??
-  lowTotal(expected, found)
+const findDifference: Check = (expected, found) =>
+  findLostInput(expected, found) ??
+  findWrongLastValue(expected, found) ??
+  findMissingOutput(expected, found) ??
+  findExtraOutput(expected, found) ??
+  findLowTotal(expected, found)
 
-const anyButOvercount: Check = (expected, found) => {
-  const numbers = amountsAmong([...new Set([...expected.fields, ...expected.lastFields])], expected.outputs)
+const findDifferenceExceptOvercount: Check = (expected, found) => {
+  const numbers = findAmountFields([...new Set([...expected.fields, ...expected.lastFields])], expected.outputs)
   const fields = expected.fields.filter((field) => !numbers.includes(field))
   const lastFields = expected.lastFields.filter((field) => !numbers.includes(field))
   return (
-    anyDifference({ ...expected, fields, lastFields, hasCounts: false }, found) ??
-    shortfall(expected, found, numbers, fields)
+    findDifference({ ...expected, fields, lastFields, hasCounts: false }, found) ??
+    findShortfall(expected, found, numbers, fields)
   )
 }
 
 /** How many outputs were compared with the baseline, and the first difference. */
-export function compared(
-  events: Events,
-  ledger: Ledger,
-  { deliveries }: Consumption,
-  spec: Specification,
-): readonly [checks: number, difference?: Difference | undefined] {
-  const { baseline = [], failureCount = 0 } = spec.learnt ?? {}
-  const accepted = ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.excused.has(id))
+export function compareWithBaseline(
+  events: KafkaRunEvents,
+  ledger: RecordLedger,
+  { deliveries }: ConsumerProgress,
+  spec: RunSpecification,
+): readonly [checks: number, difference?: BaselineDifference | undefined] {
+  const { baseline = [], failureCount = 0 } = spec.profile ?? {}
+  const accepted = ledger.inputs.filter(({ id, outcome }) => outcome === "accepted" && !ledger.exempt.has(id))
   // Whether an input has an output can depend on an earlier one with its key.
   const cleanedKeys = new Set(events.cleaned.map(({ key }) => key))
   const due = new Set(
@@ -171,10 +173,10 @@ export function compared(
     cleanedKeys.size > 0 ||
     events.work.some(({ fault }) => fault === "poison") ||
     events.input.some(({ outcome }) => outcome === "unknown") ||
-    events.fed.some(({ isCutShort }) => isCutShort)
+    events.inputEnded.some(({ isCutShort }) => isCutShort)
   const mayOvercount = spec.allowOvercount && ledger.inputs.some((input) => deliveries(input) > 1)
-  const valueCheck = mayOvercount ? anyButOvercount : anyDifference
-  const check = isReduced ? lostInput : valueCheck
+  const valueCheck = mayOvercount ? findDifferenceExceptOvercount : findDifference
+  const check = isReduced ? findLostInput : valueCheck
   const expected = baseline.map((one) =>
     isReduced
       ? {
@@ -183,10 +185,10 @@ export function compared(
         }
       : one,
   )
-  function differenceFrom(one: SinkBaseline): Difference | undefined {
+  function differenceFrom(one: SinkBaseline): BaselineDifference | undefined {
     const found = ledger.stored.filter(({ output }) => output.sink === one.sink)
     // An input that failed without faults may succeed this time, but it must not vanish.
-    return isDeadLetter(spec, one.sink) ? lostInput(one, ledger.stored) : check(one, found)
+    return isDeadLetter(spec, one.sink) ? findLostInput(one, ledger.stored) : check(one, found)
   }
   return [expected.reduce((sum, { outputs }) => sum + outputs.length, 0), expected.map(differenceFrom).find(Boolean)]
 }

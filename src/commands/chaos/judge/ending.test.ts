@@ -4,23 +4,23 @@ import {
   committed,
   consumed,
   crashed,
+  endOfInput,
   event,
   exited,
   fault,
-  fed,
   fetched,
   inputs,
   outputs,
   reported,
   request,
+  runStateAfter,
   type Step,
   specOf,
-  standingAfter,
   started,
   worked,
 } from "../../../../test/chaos-events.ts"
-import { endingOf, mayAwaitTimeouts } from "./ending.ts"
-import type { Specification } from "./specification.ts"
+import { decideEnd, mayAwaitTimeouts } from "./ending.ts"
+import type { RunSpecification } from "./specification.ts"
 
 const ab = consumed("a b")
 const kill = fault("kill")
@@ -39,7 +39,7 @@ const times = (count: number, step: (index: number) => Step): Step =>
 const forever = (step: (index: number) => Step): Step => times(20, (index) => [step(index), after(10)])
 
 // The timeout is 30 s. Each row has the ending, and the last second before it.
-test.each<[string, Specification, Step, string, number]>([
+test.each<[string, RunSpecification, Step, string, number]>([
   ["all has arrived", plain, [whole, kill], "caught-up", -1],
   ["a committed input is missing", plain, [withoutB, kill], "drained", 5],
   ["the same in a second attempt", { ...plain, waits: "long" }, [withoutB, kill], "drained", 30],
@@ -57,7 +57,7 @@ test.each<[string, Specification, Step, string, number]>([
   ["eight crashes", plain, [waiting, kill, after(1), times(8, () => crashed)], "crash-loop", -1],
   ["two crashes before any work", first, [crashed, crashed], "crashed", -1],
   ["a slow start", plain, [waiting, event("start", { instance: "instance 2" })], "never-started", 120],
-  ["a failed query", plain, event("mishap", { says: "no table" }), "unobservable", -1],
+  ["a failed query", plain, event("harnessError", { message: "no table" }), "unobservable", -1],
   ["as in the baseline", filter, [withoutB, kill], "caught-up", -1],
   ["a filter that commits only what it keeps", filter, [waiting, kill], "caught-up", 5],
   ["the same in the first run", firstOfBaseline, waiting, "drained", 36],
@@ -87,14 +87,14 @@ test.each<[string, Specification, Step, string, number]>([
     75,
   ],
 ])("%s", (_, spec, steps, ending, seconds) => {
-  const run = standingAfter(spec, started, fed(spec), steps)
-  if (seconds >= 0) expect(endingOf(run, seconds)).toBeUndefined()
-  expect(endingOf(run, seconds + 1)).toBe(ending)
+  const run = runStateAfter(spec, started, endOfInput(spec), steps)
+  if (seconds >= 0) expect(decideEnd(run, seconds)).toBeUndefined()
+  expect(decideEnd(run, seconds + 1)).toBe(ending)
 })
 
 test("a run goes on while faults or inputs are to come", () => {
-  expect(endingOf(standingAfter(plain, started, whole), 1000)).toBeUndefined()
-  expect(endingOf(standingAfter(plain, started, whole, event("calm", {})), 10)).toBeUndefined()
+  expect(decideEnd(runStateAfter(plain, started, whole), 1000)).toBeUndefined()
+  expect(decideEnd(runStateAfter(plain, started, whole, event("faultsEnded", {})), 10)).toBeUndefined()
 })
 
 test.each<[string, Step, boolean]>([
@@ -102,5 +102,5 @@ test.each<[string, Step, boolean]>([
   ["without a fault", [], false],
   ["a fourth time", [kill, times(3, () => event("expiry", {}))], false],
 ])("whether silent members expire %s", (_, steps, expected) => {
-  expect(mayAwaitTimeouts(standingAfter(plain, started, waiting, fed(plain), steps), 7)).toBe(expected)
+  expect(mayAwaitTimeouts(runStateAfter(plain, started, waiting, endOfInput(plain), steps), 7)).toBe(expected)
 })

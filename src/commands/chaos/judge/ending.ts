@@ -1,7 +1,7 @@
 import { cached } from "../../../support/collections.ts"
-import { crashesIn, type Ending, livingIn } from "./events.ts"
-import { isFed, mainSinks, regularSinks, type Specification } from "./specification.ts"
-import { completeSinks, type Standing, standingOf } from "./standing.ts"
+import { findCrashes, findRunningInstances, type RunEndReason } from "./events.ts"
+import { hasInputSource, mainSinks, type RunSpecification, regularSinks } from "./specification.ts"
+import { completeSinks, computeRunState, type KafkaRunState } from "./standing.ts"
 
 /** This many exits in a row, without a fault and without progress, count as a crash loop. */
 export const crashesMax = 8
@@ -41,10 +41,19 @@ interface Waits {
   readonly stalled: number
 }
 
-export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, input }: Specification): Waits {
+export function computeWaits({
+  timeout,
+  waits,
+  profile,
+  output,
+  results,
+  proxy,
+  load,
+  input,
+}: RunSpecification): Waits {
   // An outbox or a retry job can deliver long after the input was committed.
   const hasStore = results !== undefined || proxy.length > 0 || (load !== undefined && input.length === 0)
-  const usual = Math.min(timeout, Math.max(drainWait(timeout), gapFactor * (learnt?.longestGap ?? 0)))
+  const usual = Math.min(timeout, Math.max(drainWait(timeout), gapFactor * (profile?.longestGap ?? 0)))
   if (waits === "briefly")
     return {
       drained: hasStore && output.length > 0 ? Math.max(usual, lateOutputWait(timeout)) : usual,
@@ -58,11 +67,11 @@ export function waitsOf({ timeout, waits, learnt, output, results, proxy, load, 
   }
 }
 
-const latestOf = (all: readonly { readonly at: number }[]): number =>
+const latestTime = (all: readonly { readonly at: number }[]): number =>
   all.reduce((last, { at }) => Math.max(last, at), 0)
 
 /** The time of the last event with a key that no earlier event had. */
-function latestNew<T extends { readonly at: number }>(all: readonly T[], keyOf: (one: T) => string): number {
+function findLatestNewKeyTime<T extends { readonly at: number }>(all: readonly T[], keyOf: (one: T) => string): number {
   const seen = new Set<string>()
   let latest = 0
   for (const event of all) {
@@ -75,8 +84,9 @@ function latestNew<T extends { readonly at: number }>(all: readonly T[], keyOf: 
 }
 
 /** When the application last made progress. Repeated outputs and commits do not count, or a retry loop would never end a run. */
-function progressIn({ events, spec, history, inputs }: Standing): number {
-  if (!isFed(spec)) return latestOf([...events.calm, ...events.report.filter(({ what }) => what === "acknowledged")])
+function findLastProgress({ events, spec, history, inputs }: KafkaRunState): number {
+  if (!hasInputSource(spec))
+    return latestTime([...events.faultsEnded, ...events.report.filter(({ what }) => what === "acknowledged")])
   const known = new Set(inputs.map(({ id }) => id))
   const ends = new Map(inputs.map(({ place }) => [place?.partition, (place?.offset ?? 0) + 1]))
   const arrivals = history.map(({ output: { at, sink }, ids }) => ({
@@ -84,10 +94,13 @@ function progressIn({ events, spec, history, inputs }: Standing): number {
     key: `${sink} ${ids.filter((id) => known.has(id))}`,
   }))
   const certain = Math.max(
-    latestOf(events.calm),
-    latestNew(events.input, ({ id, outcome }) => `${outcome} ${id}`),
-    latestNew(arrivals, ({ key }) => key),
-    latestNew(events.commit, ({ partition, to }) => `${partition} ${Math.min(to, ends.get(partition) ?? 0)}`),
+    latestTime(events.faultsEnded),
+    findLatestNewKeyTime(events.input, ({ id, outcome }) => `${outcome} ${id}`),
+    findLatestNewKeyTime(arrivals, ({ key }) => key),
+    findLatestNewKeyTime(
+      events.commit,
+      ({ partition, to }) => `${partition} ${Math.min(to, ends.get(partition) ?? 0)}`,
+    ),
   )
   // Other outputs can be aggregates or updates, but also heartbeats that never end.
   const other = history.findLast(
@@ -96,20 +109,20 @@ function progressIn({ events, spec, history, inputs }: Standing): number {
   return Math.max(certain, other?.output.at ?? 0)
 }
 
-const progress = new WeakMap<Standing, number>()
-const progressAt = (run: Standing): number => cached(progress, run, () => progressIn(run))
+const progress = new WeakMap<KafkaRunState, number>()
+const progressAt = (run: KafkaRunState): number => cached(progress, run, () => findLastProgress(run))
 
-const quietSince = (run: Standing): number =>
-  Math.max(progressAt(run), latestOf([...run.events.up, ...run.events.expiry]))
+const quietSince = (run: KafkaRunState): number =>
+  Math.max(progressAt(run), latestTime([...run.events.up, ...run.events.expiry]))
 
-function hasProducedEnough({ events }: Standing, quiet: number): boolean {
-  const calm = events.calm[0]?.number ?? 0
-  if (events.report.filter(({ what, number }) => what === "acknowledged" && number > calm).length >= recordsMin)
+function hasProducedEnough({ events }: KafkaRunState, quietSeconds: number): boolean {
+  const faultsEnded = events.faultsEnded[0]?.number ?? 0
+  if (events.report.filter(({ what, number }) => what === "acknowledged" && number > faultsEnded).length >= recordsMin)
     return true
   const latest = [...new Map(events.report.map((one) => [one.id, one])).values()]
   return (
-    quiet > producerIdleSeconds &&
-    livingIn(events).every(({ instance }) => {
+    quietSeconds > producerIdleSeconds &&
+    findRunningInstances(events).every(({ instance }) => {
       const own = latest.filter((one) => one.instance === instance)
       return own.length > 0 && own.every(({ what }) => what !== "sent")
     })
@@ -117,7 +130,7 @@ function hasProducedEnough({ events }: Standing, quiet: number): boolean {
 }
 
 /** Without faults, nobody knows yet which outputs are due. So the run waits until no more come. */
-function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
+function decideEndWithoutFaults(run: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
   const { spec, inputs, missing, matches } = run
   const complete = completeSinks(run)
   const isBaseline = spec.expect === "baseline"
@@ -126,30 +139,35 @@ function endingWithoutFaults(run: Standing, quiet: number): Ending | undefined {
     ? regularSinks(spec).every((sink) => complete.includes(sink))
     : mainSinks(spec).every((sink) => matches.has(sink))
   const isPassed = inputs.every(run.isPassed)
-  if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quiet > 1))) return "caught-up"
-  const { drained } = waitsOf({ ...spec, waits: "briefly" })
-  const unlearnt = spec.waits === "briefly" ? drained : lateOutputWait(spec.timeout)
-  const wait = spec.learnt ? Math.min(drained, gapMarginSeconds + gapFactor * spec.learnt.longestGap) : unlearnt
-  if (quiet > wait && (isPassed || (missing.length === 0 && !isBaseline))) return "drained"
+  if (missing.length === 0 && isComplete && (!isBaseline || (isPassed && quietSeconds > 1))) return "caught-up"
+  const { drained } = computeWaits({ ...spec, waits: "briefly" })
+  const uncalibratedWait = spec.waits === "briefly" ? drained : lateOutputWait(spec.timeout)
+  const wait = spec.profile
+    ? Math.min(drained, gapMarginSeconds + gapFactor * spec.profile.longestGap)
+    : uncalibratedWait
+  if (quietSeconds > wait && (isPassed || (missing.length === 0 && !isBaseline))) return "drained"
   // Some applications never commit the inputs that they skip.
-  return isBaseline && quiet > spec.timeout + silentSeconds && run.stored.length > 0 && inputs.every(run.deliveries)
+  return isBaseline &&
+    quietSeconds > spec.timeout + silentSeconds &&
+    run.stored.length > 0 &&
+    inputs.every(run.deliveries)
     ? "drained"
     : undefined
 }
 
-function endingOfConsumer(run: Standing, quiet: number): Ending | undefined {
-  const { events, spec, inputs, missing, excused, isPassed } = run
+function decideConsumerEnd(run: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
+  const { events, spec, inputs, missing, exempt, isPassed } = run
   const isBaseline = spec.expect === "baseline"
   const isDone = isBaseline ? run.difference === undefined : missing.length === 0
   if (
     isDone &&
     spec.properties.includes("commits-catch-up") &&
-    !inputs.every((input) => run.isCommitted(input) || excused.has(input.id))
+    !inputs.every((input) => run.isCommitted(input) || exempt.has(input.id))
   )
     return undefined
-  if (events.fault.length === 0 && !(isBaseline ? spec.learnt?.baseline : spec.learnt))
-    return endingWithoutFaults(run, quiet)
-  const isQuiet = quiet > waitsOf(spec).drained
+  if (events.fault.length === 0 && !(isBaseline ? spec.profile?.baseline : spec.profile))
+    return decideEndWithoutFaults(run, quietSeconds)
+  const isQuiet = quietSeconds > computeWaits(spec).drained
   if (!isBaseline) {
     if (isDone) return "caught-up"
     return isQuiet && missing.some(({ input }) => isPassed(input)) ? "drained" : undefined
@@ -159,64 +177,66 @@ function endingOfConsumer(run: Standing, quiet: number): Ending | undefined {
     if (isDone) return "caught-up"
     return isQuiet ? "drained" : undefined
   }
-  return isDone && isQuiet && inputs.every((input) => run.deliveries(input) > 0 || excused.has(input.id))
+  return isDone && isQuiet && inputs.every((input) => run.deliveries(input) > 0 || exempt.has(input.id))
     ? "caught-up"
     : undefined
 }
 
-function hasCrashedForGood({ events, spec, stored }: Standing): boolean {
-  const crashes = crashesIn(events)
+function hasFatalCrash({ events, spec, stored }: KafkaRunState): boolean {
+  const crashes = findCrashes(events)
   if (crashes.some(({ clash }) => clash !== undefined || spec.properties.includes("never-crashes"))) return true
   // The first start may fail only because its topics are being created.
   return crashes.length > 1 && events.fault.length + stored.length === 0
 }
 
-function endingByTime({ events, spec }: Standing, quiet: number): Ending | undefined {
+function decideEndByTime({ events, spec }: KafkaRunState, quietSeconds: number): RunEndReason | undefined {
   const slow = events.fault.filter(({ fault }) => fault.kind === "slow").length
   const attempts = events.work.filter(
-    ({ fault, number }) => fault === "slow" && number > (events.calm[0]?.number ?? 0),
+    ({ fault, number }) => fault === "slow" && number > (events.faultsEnded[0]?.number ?? 0),
   ).length
-  const { repeating, stalled } = waitsOf(spec)
-  if (attempts > slowAttemptsMax * slow && quiet > Math.max(repeating, slowAttemptsMax * spec.slow)) return "repeating"
-  return quiet > stalled + (slow > 0 ? spec.slow : 0) ? "stalled" : undefined
+  const { repeating, stalled } = computeWaits(spec)
+  if (attempts > slowAttemptsMax * slow && quietSeconds > Math.max(repeating, slowAttemptsMax * spec.slow))
+    return "repeating"
+  return quietSeconds > stalled + (slow > 0 ? spec.slow : 0) ? "stalled" : undefined
 }
 
 /** Why the run ends now, or undefined if it goes on. */
-export function endingOf(run: Standing, now: number): Ending | undefined {
+export function decideEnd(run: KafkaRunState, now: number): RunEndReason | undefined {
   const { events, spec } = run
-  if (hasCrashedForGood(run)) return "crashed"
-  if (events.mishap.length > 0) return "unobservable"
-  const living = livingIn(events)
+  if (hasFatalCrash(run)) return "crashed"
+  if (events.harnessError.length > 0) return "unobservable"
+  const living = findRunningInstances(events)
   const starting = living.find(({ instance }) => !events.up.some((one) => one.instance === instance))
   if (starting) return now > starting.at + spec.startTimeout ? "never-started" : undefined
-  if (events.calm.length === 0) return undefined
-  const quiet = now - quietSince(run)
+  if (events.faultsEnded.length === 0) return undefined
+  const quietSeconds = now - quietSince(run)
   const isGone = living.length === 0 && events.exit.at(-1)?.restarts === false
-  if (!isFed(spec) && (isGone || (living.length > 0 && hasProducedEnough(run, quiet)))) return "caught-up"
-  const ending = events.fed.length > 0 ? endingOfConsumer(run, quiet) : undefined
+  if (!hasInputSource(spec) && (isGone || (living.length > 0 && hasProducedEnough(run, quietSeconds))))
+    return "caught-up"
+  const ending = events.inputEnded.length > 0 ? decideConsumerEnd(run, quietSeconds) : undefined
   if (ending || isGone) return ending ?? "exited"
   const since = progressAt(run)
-  return events.exit.filter(({ isAsked, at }) => !isAsked && at > since).length >= crashesMax
+  return events.exit.filter(({ isRequested, at }) => !isRequested && at > since).length >= crashesMax
     ? "crash-loop"
-    : endingByTime(run, quiet)
+    : decideEndByTime(run, quietSeconds)
 }
 
 /** The run as if it had ended, once it has stalled for the timeout. The run itself waits longer. */
-export function asStalled(run: Standing, now: number): Standing | undefined {
-  const spec: Specification = { ...run.spec, waits: "briefly" }
-  if (now - quietSince(run) <= spec.timeout || endingOf({ ...run, spec }, now) !== "stalled") return undefined
-  return standingOf(
+export function asStalled(run: KafkaRunState, now: number): KafkaRunState | undefined {
+  const spec: RunSpecification = { ...run.spec, waits: "briefly" }
+  if (now - quietSince(run) <= spec.timeout || decideEnd({ ...run, spec }, now) !== "stalled") return undefined
+  return computeRunState(
     { ...structuredClone(run.events), end: [{ ending: "stalled", at: now, number: Number.POSITIVE_INFINITY }] },
     spec,
   )
 }
 
 /** Whether the application may be waiting for the timeout of a member that is gone, which can take minutes. */
-export function mayAwaitTimeouts(run: Standing, now: number): boolean {
+export function mayAwaitTimeouts(run: KafkaRunState, now: number): boolean {
   const { events, spec } = run
   return (
     events.fault.length > 0 &&
-    events.calm.length > 0 &&
+    events.faultsEnded.length > 0 &&
     events.expiry.length < expiriesMax &&
     now - quietSince(run) > Math.max(silentSeconds, memberExpiryWait(spec.timeout), spec.slow + 1)
   )

@@ -1,16 +1,16 @@
-import type { EventsOf, LifeData, Stamped } from "../core/events.ts"
+import type { EventsByKind, LifecycleEventData, StampedEvent } from "../core/events.ts"
 import type { FaultKind, PlannedFault } from "../types.ts"
 
 /* What a run records. Everything in this folder is a pure function of these events. */
 
 /** A record, a row or a log line. Binary data has one character for each byte. */
-export interface Content {
+export interface RecordContent {
   readonly key: string | null
   readonly value: string | null
   readonly headers?: readonly (readonly [string, string | null])[]
 }
 
-export interface Place {
+export interface RecordLocation {
   /** Such as `orders-0`. */
   readonly partition: string
   readonly offset: number
@@ -18,14 +18,14 @@ export interface Place {
 }
 
 /** A field and its value, by which an output may refer to an input. */
-export type Name = readonly [field: string, text: string]
+export type IdCandidate = readonly [field: string, text: string]
 
 /** The sinks that are not topics. A topic name has no spaces. */
 export const sinks = { results: "the results", log: "the log", reports: "the reports" } as const
 export const isTopic = (sink: string): boolean => !sink.includes(" ")
 
 /** Why a run was ended. `drained`: the application has consumed its inputs and is quiet, but outputs may be missing. */
-export type Ending =
+export type RunEndReason =
   | "caught-up"
   | "drained"
   | "exited"
@@ -46,21 +46,27 @@ interface Offsets {
   readonly to: number
 }
 
-export interface EventData extends LifeData {
+export interface KafkaEventData extends LifecycleEventData {
   /** Recorded when it is offered, and again with the outcome. An HTTP request has neither topic nor place. */
   input: {
     id: string
     topic?: string
     key: string | null
-    names: readonly Name[]
+    names: readonly IdCandidate[]
     outcome: "offered" | "accepted" | "rejected" | "unknown"
-    place?: Place
-    says?: string
+    place?: RecordLocation
+    message?: string
   }
   /** No more inputs come. */
-  fed: { isCutShort?: boolean }
+  inputEnded: { isCutShort?: boolean }
   /** `slot` is unique within a sink. `claims` is the result of the option `match`. */
-  output: Content & { sink: string; slot: string; place?: Place; by?: string | undefined; claims?: string | undefined }
+  output: RecordContent & {
+    sink: string
+    slot: string
+    place?: RecordLocation
+    by?: string | undefined
+    claims?: string | undefined
+  }
   /** An output is lost. Compaction and DeleteRecords lose none. */
   removal: { sink: string; slot: string }
   /** Compaction has removed an input before its offset was committed, so the application may never get it. */
@@ -76,25 +82,25 @@ export interface EventData extends LifeData {
   commit: Offsets
   error: { instance: string; broker: number; api: string; error: string }
   /** Only a fault that took effect. */
-  fault: { fault: PlannedFault; says?: string | undefined; lanes: readonly string[] }
+  fault: { fault: PlannedFault; message?: string | undefined; lanes: readonly string[] }
   /** `of` is the number of the fault's event. */
   recovery: { of: number }
   skip: { fault: PlannedFault; cause: string }
   /** All faults are over. */
-  calm: object
+  faultsEnded: object
   /** The timeouts of silent members were made to expire. */
   expiry: object
-  end: { ending: Ending }
+  end: { ending: RunEndReason }
 }
 
-export type EventKind = keyof EventData
+export type KafkaEventKind = keyof KafkaEventData
 
-export type RunEvent<Kind extends EventKind> = Stamped<EventData[Kind]>
-export type Events = EventsOf<EventData>
+export type KafkaRunEvent<Kind extends KafkaEventKind> = StampedEvent<KafkaEventData[Kind]>
+export type KafkaRunEvents = EventsByKind<KafkaEventData>
 
-export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
+export const noEvents = (): { [Kind in KafkaEventKind]: KafkaRunEvent<Kind>[] } => ({
   input: [],
-  fed: [],
+  inputEnded: [],
   output: [],
   removal: [],
   cleaned: [],
@@ -111,21 +117,21 @@ export const noEvents = (): { [Kind in EventKind]: RunEvent<Kind>[] } => ({
   fault: [],
   recovery: [],
   skip: [],
-  calm: [],
+  faultsEnded: [],
   expiry: [],
   note: [],
-  mishap: [],
+  harnessError: [],
   end: [],
 })
 
-export const used = ({ use }: Events, how: EventData["use"]["how"]): readonly string[] =>
+export const listUsed = ({ use }: KafkaRunEvents, how: KafkaEventData["use"]["how"]): readonly string[] =>
   use.filter((one) => one.how === how).map(({ name }) => name)
 
-export const crashesIn = ({ exit }: Events): readonly RunEvent<"exit">[] =>
-  exit.filter(({ isAsked, error }) => !isAsked && error !== undefined)
+export const findCrashes = ({ exit }: KafkaRunEvents): readonly KafkaRunEvent<"exit">[] =>
+  exit.filter(({ isRequested, error }) => !isRequested && error !== undefined)
 
 /** The instances that are running, or were when the run was ended. */
-export function livingIn({ start, exit, end: [end] }: Events): readonly RunEvent<"start">[] {
+export function findRunningInstances({ start, exit, end: [end] }: KafkaRunEvents): readonly KafkaRunEvent<"start">[] {
   const ended = new Set(exit.filter(({ number }) => !end || number < end.number).map(({ instance }) => instance))
   return start.filter(({ instance }) => !ended.has(instance))
 }

@@ -1,14 +1,14 @@
 import { cached } from "../../../support/collections.ts"
-import { type Content, type Name, sinks } from "./events.ts"
+import { type IdCandidate, type RecordContent, sinks } from "./events.ts"
 
 /** The parts of a record by name, such as `key`, `order.id`, `column 2` or `word 3`. A field in an array has several values. */
-export type Fields = ReadonlyMap<string, readonly string[]>
+export type RecordFields = ReadonlyMap<string, readonly string[]>
 
 const depthMax = 20
 const partsMax = 200
 /** How many characters of a value are searched for an id without a boundary. */
 export const searchedMax = 1000
-const known = new WeakMap<Content, Fields>()
+const known = new WeakMap<RecordContent, RecordFields>()
 
 export const isNumeric = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text)
 /** Such a number can equal an id by chance. */
@@ -17,7 +17,7 @@ export const isIdField = (field: string): boolean => /(^|[\W_])(uu)?id$|I[dD]$|^
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\r\n]/u.test(text)
 
 /** A JSON object or array. Its numbers stay text, so that a 64-bit id is not rounded. */
-export function jsonIn(text: string): object | undefined {
+export function parseJson(text: string): object | undefined {
   if (!/^\s*[{[]/.test(text)) return undefined
   try {
     JSON.parse(text)
@@ -29,17 +29,17 @@ export function jsonIn(text: string): object | undefined {
   }
 }
 
-function leavesOf(data: unknown, path: string, depth: number): readonly Name[] {
+function flattenJson(data: unknown, path: string, depth: number): readonly IdCandidate[] {
   if (typeof data !== "object" || data === null) return [[path || "value", `${data}`]]
   if (depth > depthMax) return []
   return Object.entries(data).flatMap(([name, part]) =>
-    leavesOf(part, Array.isArray(data) ? path : path ? `${path}.${name}` : name, depth + 1),
+    flattenJson(part, Array.isArray(data) ? path : path ? `${path}.${name}` : name, depth + 1),
   )
 }
 
-function partsOf(value: string, isRow: boolean): readonly Name[] {
-  const json = jsonIn(value)
-  if (json) return leavesOf(json, "", 0).map(([field, text]) => [field === "key" ? "value.key" : field, text])
+function splitValue(value: string, isRow: boolean): readonly IdCandidate[] {
+  const json = parseJson(value)
+  if (json) return flattenJson(json, "", 0).map(([field, text]) => [field === "key" ? "value.key" : field, text])
   // Kafka's IntegerSerializer and LongSerializer write these.
   if ((value.length === 4 || value.length === 8) && value.startsWith("\0\0"))
     return [["value", `${[...value].reduce((sum, byte) => 256 * sum + byte.charCodeAt(0), 0)}`]]
@@ -49,20 +49,20 @@ function partsOf(value: string, isRow: boolean): readonly Name[] {
   return parts.map((text, index) => [`${separator ? "column" : "word"} ${index + 1}`, text.trim()])
 }
 
-export const fieldsOf = (content: Content & { readonly sink?: string }): Fields =>
+export const parseFields = (content: RecordContent & { readonly sink?: string }): RecordFields =>
   cached(known, content, () => {
     const { key, value, headers = [], sink } = content
     const fields = new Map<string, string[]>(key === null ? [] : [["key", [key]]])
-    const parts = value === null ? [] : partsOf(value, sink === sinks.results)
+    const parts = value === null ? [] : splitValue(value, sink === sinks.results)
     for (const [field, text] of [...parts, ...headers.map(([name, data]) => [`header ${name}`, data ?? ""] as const)])
       cached(fields, field, () => []).push(text)
     return fields
   })
 
 /** The ids in binary data that follow their length. Protobuf writes that as it is, and Avro doubled. The next byte may look like text. */
-export const stringsIn = (field: string, data: string): readonly Name[] =>
+export const findBinaryStrings = (field: string, data: string): readonly IdCandidate[] =>
   [1, 2].flatMap((unit) => {
-    const found: Name[] = []
+    const found: IdCandidate[] = []
     for (let at = 0; at < Math.min(data.length, searchedMax); at += 1) {
       const length = data.charCodeAt(at) / unit
       const text = data.slice(at + 1, at + 1 + length)
@@ -73,15 +73,18 @@ export const stringsIn = (field: string, data: string): readonly Name[] =>
     return found
   })
 
-function namesIn(field: string, text: string): readonly Name[] {
+function findIdsInField(field: string, text: string): readonly IdCandidate[] {
   if (!isBinary(text)) return isIdField(field) || !isSmallNumber(text) ? [[field, text]] : []
   const words = (text.match(/[\w-]{4,}/g) ?? []).slice(0, partsMax)
-  return [...stringsIn(field, text), ...words.map((word, index): Name => [`${field} ${index + 1}`, word])]
+  return [
+    ...findBinaryStrings(field, text),
+    ...words.map((word, index): IdCandidate => [`${field} ${index + 1}`, word]),
+  ]
 }
 
 /** What could identify an input. A small number does so only in a field that is named like an id. */
-export function namesOf(content: Content): readonly Name[] {
-  const own = [...fieldsOf(content)].flatMap(([field, [text = ""]]) => namesIn(field, text))
-  const whole = (["key", "value"] as const).map((field): Name => [field, content[field] ?? ""])
+export function findIdCandidates(content: RecordContent): readonly IdCandidate[] {
+  const own = [...parseFields(content)].flatMap(([field, [text = ""]]) => findIdsInField(field, text))
+  const whole = (["key", "value"] as const).map((field): IdCandidate => [field, content[field] ?? ""])
   return [...new Map([...own, ...whole])].filter(([, text]) => text !== "")
 }

@@ -1,44 +1,44 @@
 import { cached, groupBy } from "../../../support/collections.ts"
-import { type Events, type RunEvent, sinks } from "./events.ts"
-import { type Matches, matchesOf, type NameIndex, nameIndexOf } from "./matching.ts"
-import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "./specification.ts"
+import { type KafkaRunEvent, type KafkaRunEvents, sinks } from "./events.ts"
+import { buildIdIndex, type InputIdIndex, matchOutputs, type SinkMatches } from "./matching.ts"
+import { isCheckedSink, isDeadLetter, type RunSpecification, regularSinks, requiredSinks } from "./specification.ts"
 
-export type Input = RunEvent<"input">
+export type InputRecordEvent = KafkaRunEvent<"input">
 
 /** An output with the ids of its inputs. It has none if nobody sent it. */
-export interface Appearance {
-  readonly output: RunEvent<"output">
+export interface MatchedOutput {
+  readonly output: KafkaRunEvent<"output">
   readonly ids: readonly string[]
 }
 
 /** An input, and the sinks that it should have reached. */
-export interface Gap {
-  readonly input: Input
+export interface MissingInput {
+  readonly input: InputRecordEvent
   readonly sinks: readonly string[]
 }
 
 /** What was sent and what has appeared. */
-export interface Ledger {
+export interface RecordLedger {
   /** Each with its latest outcome. */
-  readonly inputs: readonly Input[]
+  readonly inputs: readonly InputRecordEvent[]
   /** All that ever appeared, also in topics that are not judged. */
-  readonly history: readonly Appearance[]
+  readonly history: readonly MatchedOutput[]
   /** What the judged sinks hold now. */
-  readonly stored: readonly Appearance[]
-  readonly matches: ReadonlyMap<string, Matches>
+  readonly stored: readonly MatchedOutput[]
+  readonly matches: ReadonlyMap<string, SinkMatches>
   /** For each id, the judged sinks that hold it. */
   readonly sinksOf: ReadonlyMap<string, ReadonlySet<string>>
   /** The inputs that need no regular output: those that always fail, those that compaction has removed, and dead letters. */
-  readonly excused: ReadonlySet<string>
+  readonly exempt: ReadonlySet<string>
   /** The number of dead letters. Duplicates count once, if they name their input. */
   readonly failureCount: number
-  readonly missing: readonly Gap[]
+  readonly missing: readonly MissingInput[]
 }
 
-function sinksLacking(
-  input: Input,
-  { sinksOf, matches }: Pick<Ledger, "sinksOf" | "matches">,
-  spec: Specification,
+function findMissingSinks(
+  input: InputRecordEvent,
+  { sinksOf, matches }: Pick<RecordLedger, "sinksOf" | "matches">,
+  spec: RunSpecification,
 ): readonly string[] | undefined {
   const has = sinksOf.get(input.id)
   const required = requiredSinks(spec)
@@ -53,22 +53,26 @@ function sinksLacking(
 }
 
 /** A sink that only faults bring into use is one for failures, whatever its name. */
-export const isForFailures = (spec: Specification, sink: string): boolean =>
-  isDeadLetter(spec, sink) || spec.learnt?.links.has(sink) === false
+export const isForFailures = (spec: RunSpecification, sink: string): boolean =>
+  isDeadLetter(spec, sink) || spec.profile?.links.has(sink) === false
 
-const matchesBySink = ({ output }: Events, index: NameIndex, { learnt, idField }: Specification): Ledger["matches"] =>
+const matchesBySink = (
+  { output }: KafkaRunEvents,
+  index: InputIdIndex,
+  { profile, idField }: RunSpecification,
+): RecordLedger["matches"] =>
   new Map(
     [...groupBy(output, ({ sink }) => sink)].map(([sink, outputs]) => [
       sink,
-      matchesOf(outputs, index, learnt?.links.get(sink), idField),
+      matchOutputs(outputs, index, profile?.links.get(sink), idField),
     ]),
   )
 
-export function ledgerOf(events: Events, spec: Specification): Ledger {
+export function buildLedger(events: KafkaRunEvents, spec: RunSpecification): RecordLedger {
   const inputs = new Map(events.input.map((input) => [input.id, input]))
   const reported = [...new Set(events.report.map(({ id }) => id))].filter((id) => !inputs.has(id))
-  const ofInputs = nameIndexOf([...inputs.values()])
-  const ofReports = nameIndexOf(reported.map((id) => ({ id, names: [] })))
+  const ofInputs = buildIdIndex([...inputs.values()])
+  const ofReports = buildIdIndex(reported.map((id) => ({ id, names: [] })))
   // An output can be both the result of an input, and a record that the application reports under an id of its own.
   const all = [ofInputs, ofReports].filter(({ size }) => size > 0).map((index) => matchesBySink(events, index, spec))
   const [matches = matchesBySink(events, ofInputs, spec)] = all
@@ -77,7 +81,7 @@ export function ledgerOf(events: Events, spec: Specification): Ledger {
     ids: all.flatMap((some) => some.get(output.sink)?.idsOf(output) ?? []),
   }))
   const removed = new Map(events.removal.map(({ sink, slot, number }) => [`${sink} ${slot}`, number]))
-  const judged = new Set([...matches.keys()].filter((sink) => isJudged(spec, sink)))
+  const judged = new Set([...matches.keys()].filter((sink) => isCheckedSink(spec, sink)))
   const stored = history.filter(
     ({ output: { sink, slot, number } }) => judged.has(sink) && number > (removed.get(`${sink} ${slot}`) ?? -1),
   )
@@ -87,7 +91,7 @@ export function ledgerOf(events: Events, spec: Specification): Ledger {
   const forFailures = [...judged].filter((sink) => isForFailures(spec, sink))
   const failures = stored.filter(({ output }) => forFailures.includes(output.sink))
   const failureCount = new Set(failures.map(({ output, ids }) => ids.join() || output)).size
-  const excused = new Set([
+  const exempt = new Set([
     ...events.work.flatMap(({ id, fault }) =>
       fault === "poison" ? (ofInputs.get(id) ?? []).map((one) => one.id) : [],
     ),
@@ -95,8 +99,8 @@ export function ledgerOf(events: Events, spec: Specification): Ledger {
     ...failures.flatMap(({ ids }) => ids),
   ])
   const missing = [...inputs.values()].flatMap((input) => {
-    const lacking = excused.has(input.id) ? undefined : sinksLacking(input, { sinksOf, matches }, spec)
+    const lacking = exempt.has(input.id) ? undefined : findMissingSinks(input, { sinksOf, matches }, spec)
     return lacking ? { input, sinks: lacking } : []
   })
-  return { inputs: [...inputs.values()], history, stored, matches, sinksOf, excused, failureCount, missing }
+  return { inputs: [...inputs.values()], history, stored, matches, sinksOf, exempt, failureCount, missing }
 }

@@ -1,19 +1,19 @@
 import { cached, groupBy } from "../../../support/collections.ts"
-import type { Name, RunEvent } from "./events.ts"
-import { fieldsOf, isBinary, isIdField, isNumeric, isSmallNumber, searchedMax, stringsIn } from "./fields.ts"
+import type { IdCandidate, KafkaRunEvent } from "./events.ts"
+import { findBinaryStrings, isBinary, isIdField, isNumeric, isSmallNumber, parseFields, searchedMax } from "./fields.ts"
 
 /* Which input does an output belong to? A link pairs a field of the inputs with a field of the outputs that has the same
  * value. The link that identifies the most inputs wins, so a quantity of 1 is not taken for the id 1. */
 
-type Output = RunEvent<"output">
+type Output = KafkaRunEvent<"output">
 
 /** The field that stands for the id of an input, and for the id that an output claims. */
 const ownId = "its id"
 
-interface Named {
+interface IdentifiedInput {
   readonly id: string
   readonly topic?: string | undefined
-  readonly names: readonly Name[]
+  readonly names: readonly IdCandidate[]
 }
 
 interface Link {
@@ -24,11 +24,11 @@ interface Link {
   readonly ids: Map<Output, string[]>
 }
 
-export interface Matches {
+export interface SinkMatches {
   /** Several for the result of a join, or for a batch. */
   idsOf(output: Output): readonly string[]
   /** False if the outputs have only an id that the input lacks, as when the response to a request was lost. */
-  canTrace(input: Named): boolean
+  canTrace(input: IdentifiedInput): boolean
   /** The best links. */
   readonly links: readonly string[]
   /** Two fields that identify inputs equally well, and disagree. */
@@ -38,10 +38,10 @@ export interface Matches {
 }
 
 /** For each text, the inputs that have it, and in which field. */
-export type NameIndex = ReadonlyMap<string, readonly { readonly field: string; readonly id: string }[]>
+export type InputIdIndex = ReadonlyMap<string, readonly { readonly field: string; readonly id: string }[]>
 
 /** Only a field that differs between all inputs of a topic identifies them. */
-export function nameIndexOf(items: readonly Named[]): NameIndex {
+export function buildIdIndex(items: readonly IdentifiedInput[]): InputIdIndex {
   const index = new Map<string, { field: string; id: string }[]>()
   for (const ofTopic of groupBy(items, ({ topic }) => topic).values()) {
     const columns = new Map<string, Map<string, string>>()
@@ -59,7 +59,7 @@ export function nameIndexOf(items: readonly Named[]): NameIndex {
 }
 
 /** An id without a boundary around it, as in `invoice-order-4`. */
-function embeddedIn(text: string, index: NameIndex, lengths: readonly number[]): string | undefined {
+function findEmbeddedId(text: string, index: InputIdIndex, lengths: readonly number[]): string | undefined {
   for (const length of lengths)
     for (let at = 0; at + length <= Math.min(text.length, searchedMax); at += 1) {
       const part = text.slice(at, at + length)
@@ -68,37 +68,37 @@ function embeddedIn(text: string, index: NameIndex, lengths: readonly number[]):
   return undefined
 }
 
-function mentionsInField(field: string, text: string, index: NameIndex): readonly Name[] {
+function findMentionsInField(field: string, text: string, index: InputIdIndex): readonly IdCandidate[] {
   if (index.has(text)) return [[field, text]]
-  const strings = isBinary(text) ? stringsIn(field, text).filter(([, one]) => index.has(one)) : []
+  const strings = isBinary(text) ? findBinaryStrings(field, text).filter(([, one]) => index.has(one)) : []
   if (strings.length > 0) return strings
   return (text.match(/[\w-]+/g) ?? [])
-    .map((word, at): Name => [isNumeric(word) ? `${field}#${at + 1}` : field, word])
+    .map((word, at): IdCandidate => [isNumeric(word) ? `${field}#${at + 1}` : field, word])
     .filter(([, word]) => index.has(word))
 }
 
-function mentionsIn(output: Output, index: NameIndex, lengths: readonly number[]): readonly Name[] {
+function findMentions(output: Output, index: InputIdIndex, lengths: readonly number[]): readonly IdCandidate[] {
   if (output.claims !== undefined) return [[ownId, output.claims]]
-  const whole: Name = ["value", output.value ?? ""]
+  const whole: IdCandidate = ["value", output.value ?? ""]
   const found = index.has(whole[1]) ? [whole] : []
-  for (const [field, texts] of fieldsOf(output))
-    for (const text of texts) found.push(...mentionsInField(field, text, index))
+  for (const [field, texts] of parseFields(output))
+    for (const text of texts) found.push(...findMentionsInField(field, text, index))
   if (found.length > 0) return found
   return [["key", output.key ?? ""] as const, whole].map(([field, text]) => [
     field,
-    embeddedIn(text, index, lengths) ?? "",
+    findEmbeddedId(text, index, lengths) ?? "",
   ])
 }
 
 const fieldOf = (to: string): string => to.replace(/#\d+$/, "")
 
-function linksIn(outputs: readonly Output[], index: NameIndex): readonly Link[] {
+function findLinks(outputs: readonly Output[], index: InputIdIndex): readonly Link[] {
   const links = new Map<string, Map<string, Link>>()
   const lengths = [...new Set([...index.keys()].map(({ length }) => length))]
     .filter((length) => length >= 4 && length <= 64)
     .sort((one, other) => other - one)
   for (const output of outputs)
-    for (const [to, text] of mentionsIn(output, index, lengths))
+    for (const [to, text] of findMentions(output, index, lengths))
       for (const { field: from, id } of index.get(text) ?? []) {
         const toField = cached(links, to, () => new Map<string, Link>())
         const link = cached(toField, from, () => ({
@@ -114,42 +114,46 @@ function linksIn(outputs: readonly Output[], index: NameIndex): readonly Link[] 
   return [...links.values()].flatMap((toField) => [...toField.values()])
 }
 
-const isTelling = (link: Link): boolean => !link.isNumeric || isIdField(link.to) || link.from === link.to
+const isReliable = (link: Link): boolean => !link.isNumeric || isIdField(link.to) || link.from === link.to
 
 /** Higher is better, and an earlier criterion decides. */
-function rankOf(link: Link): readonly number[] {
+function rankLink(link: Link): readonly number[] {
   const all = [...link.ids.values()].flat()
   const breadth = all.length / link.ids.size
   // The "id" of an output is often a serial number of its own.
-  const isNamesake = link.from === link.to && link.to !== "id"
-  return [new Set(all).size, -breadth, ...[!link.isNumeric, link.to === "key", isNamesake, isTelling(link)].map(Number)]
+  const hasSameName = link.from === link.to && link.to !== "id"
+  return [
+    new Set(all).size,
+    -breadth,
+    ...[!link.isNumeric, link.to === "key", hasSameName, isReliable(link)].map(Number),
+  ]
 }
 
 const disagree = (one: Link, other: Link): boolean =>
   [...one.ids].some(([output, ids]) => other.ids.get(output)?.some((id) => !ids.includes(id)))
 
 /** Matches the outputs of one sink. Links from calibration come first, because after a loss a wrong link could look better. */
-export function matchesOf(
+export function matchOutputs(
   outputs: readonly Output[],
-  index: NameIndex,
-  learnt: readonly string[] = [],
+  index: InputIdIndex,
+  knownLinks: readonly string[] = [],
   idField?: string,
-): Matches {
-  const isChosen = idField !== undefined && outputs.some((output) => fieldsOf(output).has(idField))
-  const ranked = linksIn(outputs, index)
+): SinkMatches {
+  const isChosen = idField !== undefined && outputs.some((output) => parseFields(output).has(idField))
+  const ranked = findLinks(outputs, index)
     .filter(({ to }) => !isChosen || fieldOf(to) === idField)
-    .map((link) => ({ ...link, rank: learnt.includes(link.name) ? [1] : [0, ...rankOf(link)] }))
+    .map((link) => ({ ...link, rank: knownLinks.includes(link.name) ? [1] : [0, ...rankLink(link)] }))
     .sort((one, other) => other.rank.map((value, at) => value - (one.rank[at] ?? 0)).find(Boolean) ?? 0)
   const [best] = ranked
   const equals = ranked.filter(({ rank }) => `${rank}` === `${best?.rank}`)
   const rival = best && equals.find((link) => disagree(best, link))
   // Outputs of another shape have their id elsewhere.
-  const usable = ranked.filter((link) => link === best || isTelling(link))
+  const usable = ranked.filter((link) => link === best || isReliable(link))
   return {
     idsOf: (output) => usable.find(({ ids }) => ids.has(output))?.ids.get(output) ?? [],
     canTrace: ({ names }) => usable.some(({ from }) => names.some(([field]) => field === from)),
     links: equals.map(({ name }) => name),
     rivals: rival && [best.to, rival.to].map(fieldOf),
-    isGuess: best !== undefined && !isChosen && !isTelling(best),
+    isGuess: best !== undefined && !isChosen && !isReliable(best),
   }
 }

@@ -1,35 +1,41 @@
 import { formatCount, formatList } from "../../../support/text.ts"
-import { exitText } from "../core/events.ts"
+import { describeExit } from "../core/events.ts"
 import type { ApplicationProperty } from "../types.ts"
-import { contentText } from "./differences.ts"
-import { crashesMax, waitsOf } from "./ending.ts"
-import { crashesIn, type Ending, isTopic, sinks } from "./events.ts"
-import { type Gap, isForFailures } from "./ledger.ts"
-import { type Finding, inOrder, type Judged, once, onceWhileClean } from "./sequences.ts"
-import { isFed, namedSinks } from "./specification.ts"
-import type { Standing } from "./standing.ts"
+import { formatContent } from "./differences.ts"
+import { computeWaits, crashesMax } from "./ending.ts"
+import { findCrashes, isTopic, type RunEndReason, sinks } from "./events.ts"
+import { isForFailures, type MissingInput } from "./ledger.ts"
+import {
+  checkCleanRebalance,
+  checkExactlyOnce,
+  checkOrder,
+  type RecordCheckResult,
+  type RecordFinding,
+} from "./sequences.ts"
+import { hasInputSource, namedSinks } from "./specification.ts"
+import type { KafkaRunState } from "./standing.ts"
 
-const about = ([id, ...more]: readonly string[], says: string): Finding | undefined =>
+const describeRecords = ([id, ...more]: readonly string[], message: string): RecordFinding | undefined =>
   id === undefined
     ? undefined
     : {
         id,
-        says: `${id} ${says}${more.length > 0 ? `. The same is true of ${formatCount(more.length, "other record")}` : ""}`,
+        message: `${id} ${message}${more.length > 0 ? `. The same is true of ${formatCount(more.length, "other record")}` : ""}`,
       }
 
 /** Why the run ended before the application had caught up. */
-function stuckIn({ events: { end }, spec }: Standing): string | undefined {
-  const causes: Partial<Record<Ending, string>> = {
+function explainStall({ events: { end }, spec }: KafkaRunState): string | undefined {
+  const causes: Partial<Record<RunEndReason, string>> = {
     exited: "the application has ended",
     "crash-loop": `the application has crashed ${crashesMax} times in a row`,
     repeating: "the application keeps reprocessing the same record",
-    stalled: `the application has made no progress for ${Math.round(waitsOf(spec).stalled)} s`,
+    stalled: `the application has made no progress for ${Math.round(computeWaits(spec).stalled)} s`,
   }
   return end[0] && causes[end[0].ending]
 }
 
 /** The inputs that will not be delivered again, and those whose output has vanished from a topic. */
-export function lostIn({ events, spec, missing, history, isPassed }: Standing): readonly Gap[] {
+export function findLostInputs({ events, spec, missing, history, isPassed }: KafkaRunState): readonly MissingInput[] {
   if (spec.expect === "baseline" || events.end[0]?.ending === "crashed") return []
   const written = new Set(
     history.flatMap(({ output, ids }) => (isTopic(output.sink) ? ids.map((id) => `${output.sink} ${id}`) : [])),
@@ -41,36 +47,36 @@ export function lostIn({ events, spec, missing, history, isPassed }: Standing): 
   )
 }
 
-function nothingLost({ events, spec, sinksOf }: Standing): Judged {
+function checkNothingLost({ events, spec, sinksOf }: KafkaRunState): RecordCheckResult {
   const where = namedSinks(spec)
   const ids = new Set(
     events.report.filter(({ what }) => what === "acknowledged" && where.length > 0).map(({ id }) => id),
   )
   const lost = [...ids].filter((id) => [...(sinksOf.get(id) ?? [])].every((sink) => sink === sinks.reports))
-  return [ids.size, about(lost, `was acknowledged, and is not in ${where.join(" or ")}`)]
+  return [ids.size, describeRecords(lost, `was acknowledged, and is not in ${where.join(" or ")}`)]
 }
 
-function atLeastOnce(run: Standing): Judged {
-  const lost = lostIn(run)
+function checkAtLeastOnce(run: KafkaRunState): RecordCheckResult {
+  const lost = findLostInputs(run)
   const input = lost[0]?.input
   const lacking = lost[0]?.sinks ?? []
   const has = [...(run.sinksOf.get(input?.id ?? "") ?? [])]
-  const says =
+  const message =
     lacking.length === 0
       ? "was never processed"
       : `is ${has.length > 0 ? `in ${formatList(has)}, but ` : ""}missing from ${lacking.join(" and ")}`
   return [
     run.inputs.filter(({ outcome }) => outcome === "accepted").length,
-    about(
+    describeRecords(
       lost.map((gap) => gap.input.id),
-      says,
+      message,
     ),
   ]
 }
 
-function onlyWhatWasSent({ events, spec, inputs, stored }: Standing): Judged {
+function checkOnlyWhatWasSent({ events, spec, inputs, stored }: KafkaRunState): RecordCheckResult {
   // Acknowledgements alone do not say all that was sent, and a failed request does not say which id it got.
-  const isKnown = isFed(spec)
+  const isKnown = hasInputSource(spec)
     ? !events.input.some(({ outcome }) => outcome === "unknown") &&
       !inputs.some(({ topic, outcome }) => !topic && outcome === "offered")
     : events.report.some(({ what }) => what === "sent")
@@ -80,51 +86,61 @@ function onlyWhatWasSent({ events, spec, inputs, stored }: Standing): Judged {
   )
   const output = traceable.find(({ ids }) => ids.length === 0)?.output
   const what = output?.place
-    ? `${output.place.partition} has a record with ${contentText(output)}`
+    ? `${output.place.partition} has a record with ${formatContent(output)}`
     : `the application has processed ${output?.value}`
-  return [traceable.length, output && { says: `${what}, which nobody sent` }]
+  return [traceable.length, output && { message: `${what}, which nobody sent` }]
 }
 
-function sameAsBaseline({ comparisons, difference, inputs, isPassed, deliveries, events }: Standing): Judged {
+function checkSameAsBaseline({
+  comparisons,
+  difference,
+  inputs,
+  isPassed,
+  deliveries,
+  events,
+}: KafkaRunState): RecordCheckResult {
   if (difference === undefined) return [comparisons]
   if (!inputs.every(isPassed) && events.end[0]?.ending !== "caught-up") return [0]
   const repeats = difference.isLoss || difference.isBehind ? [] : inputs.filter((input) => deliveries(input) > 1)
   const remark = `. This may come from duplicates, which at-least-once delivery allows: Kafka delivered ${formatCount(repeats.length, "input")} again`
-  return [comparisons, { id: difference.id, says: `${difference.says}${repeats.length > 0 ? remark : ""}` }]
+  return [comparisons, { id: difference.id, message: `${difference.message}${repeats.length > 0 ? remark : ""}` }]
 }
 
 /** Whether the application has gone on to later inputs of the same partition. */
-export function isOvertaken({ inputs, sinksOf }: Standing, id: string): boolean {
+export function isOvertaken({ inputs, sinksOf }: KafkaRunState, id: string): boolean {
   const partition = inputs.find((input) => input.id === id)?.place?.partition
   const last = inputs.findLast(({ place }) => place && place.partition === partition)
   return last !== undefined && sinksOf.has(last.id) && !sinksOf.has(id)
 }
 
-function catchesUp(run: Standing): Judged {
+function checkCatchesUp(run: KafkaRunState): RecordCheckResult {
   const { events, spec, missing, inputs, difference } = run
-  const stuck = stuckIn(run)
+  const stuck = explainStall(run)
   if (stuck === undefined) return [1]
-  const isWaiting = (input: Gap["input"]): boolean =>
-    difference || !spec.learnt?.baseline ? !run.isPassed(input) : run.deliveries(input) === 0
+  const isWaiting = (input: MissingInput["input"]): boolean =>
+    difference || !spec.profile?.baseline ? !run.isPassed(input) : run.deliveries(input) === 0
   const waiting = spec.expect === "baseline" ? inputs.filter(isWaiting) : missing.map(({ input }) => input)
   const id = (waiting.find((input) => !run.isConsumed(input)) ?? waiting[0])?.id
-  if (id === undefined) return [1, events.fed.length === 0 ? { says: stuck } : undefined]
+  if (id === undefined) return [1, events.inputEnded.length === 0 ? { message: stuck } : undefined]
   if (spec.expect !== "baseline" && !run.backlog && isOvertaken(run, id))
     return [
       1,
-      { id, says: `${id} is still unprocessed, although the application has processed later inputs of its partition` },
+      {
+        id,
+        message: `${id} is still unprocessed, although the application has processed later inputs of its partition`,
+      },
     ]
   return [
     1,
     {
       id,
-      says: `${id} is still unprocessed: ${stuck}${run.backlog ? `, and has not caught up with ${run.backlog}` : ""}`,
+      message: `${id} is still unprocessed: ${stuck}${run.backlog ? `, and has not caught up with ${run.backlog}` : ""}`,
     },
   ]
 }
 
-function commitsCatchUp(run: Standing): Judged {
-  const { events, inputs, excused } = run
+function checkCommitsCatchUp(run: KafkaRunState): RecordCheckResult {
+  const { events, inputs, exempt } = run
   // A commit during the final shutdown comes too late.
   const committed = new Map(
     events.commit
@@ -132,24 +148,26 @@ function commitsCatchUp(run: Standing): Judged {
       .map(({ partition, to }) => [partition, to]),
   )
   const open = inputs.find(
-    ({ id, place }) => place && !excused.has(id) && place.offset >= (committed.get(place.partition) ?? 0),
+    ({ id, place }) => place && !exempt.has(id) && place.offset >= (committed.get(place.partition) ?? 0),
   )
   return [
     inputs.filter(({ place }) => place).length,
-    stuckIn(run) && open ? about([open.id], "is processed, but its offset stays uncommitted") : undefined,
+    explainStall(run) && open
+      ? describeRecords([open.id], "is processed, but its offset stays uncommitted")
+      : undefined,
   ]
 }
 
 /** The check of each property, on a run that has ended. */
-export const checkOf: Readonly<Record<ApplicationProperty, (run: Standing) => Judged>> = {
-  "nothing-lost": nothingLost,
-  "at-least-once": atLeastOnce,
-  "only-what-was-sent": onlyWhatWasSent,
-  "same-as-baseline": sameAsBaseline,
-  "catches-up": catchesUp,
-  order: inOrder,
-  "clean-rebalance": onceWhileClean,
-  "exactly-once": once,
-  "commits-catch-up": commitsCatchUp,
-  "never-crashes": ({ events }) => [1, crashesIn(events).map((crash) => ({ says: exitText(crash) }))[0]],
+export const propertyChecks: Readonly<Record<ApplicationProperty, (run: KafkaRunState) => RecordCheckResult>> = {
+  "nothing-lost": checkNothingLost,
+  "at-least-once": checkAtLeastOnce,
+  "only-what-was-sent": checkOnlyWhatWasSent,
+  "same-as-baseline": checkSameAsBaseline,
+  "catches-up": checkCatchesUp,
+  order: checkOrder,
+  "clean-rebalance": checkCleanRebalance,
+  "exactly-once": checkExactlyOnce,
+  "commits-catch-up": checkCommitsCatchUp,
+  "never-crashes": ({ events }) => [1, findCrashes(events).map((crash) => ({ message: describeExit(crash) }))[0]],
 }

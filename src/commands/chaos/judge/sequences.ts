@@ -1,36 +1,38 @@
 import { groupBy } from "../../../support/collections.ts"
 import { faultKinds } from "../catalogue.ts"
 import { inputField, signatureOf } from "./baseline.ts"
-import { contentText } from "./differences.ts"
-import { crashesIn, type Events, type RunEvent, sinks } from "./events.ts"
-import type { Appearance } from "./ledger.ts"
+import { formatContent } from "./differences.ts"
+import { findCrashes, type KafkaRunEvent, type KafkaRunEvents, sinks } from "./events.ts"
+import type { MatchedOutput } from "./ledger.ts"
 import { isEvidence } from "./specification.ts"
-import type { Standing } from "./standing.ts"
+import type { KafkaRunState } from "./standing.ts"
 
 /* The properties about the order and the number of outputs. */
 
 /** What went wrong, and the record that shows it. */
-export interface Finding {
-  readonly says: string
+export interface RecordFinding {
+  readonly message: string
   readonly id?: string | undefined
 }
 
 /** On how many records a property was checked, and the first that violates it. */
-export type Judged = readonly [checks: number, finding?: Finding | undefined]
+export type RecordCheckResult = readonly [checks: number, finding?: RecordFinding | undefined]
 
-const pairsIn = (all: readonly Appearance[]): readonly { readonly id: string; readonly output: RunEvent<"output"> }[] =>
+const pairWithIds = (
+  all: readonly MatchedOutput[],
+): readonly { readonly id: string; readonly output: KafkaRunEvent<"output"> }[] =>
   all.flatMap(({ output, ids }) => ids.map((id) => ({ id, output })))
 
-function reportCounts({ report }: Events): (what: RunEvent<"report">["what"], id: string) => number {
+function reportCounts({ report }: KafkaRunEvents): (what: KafkaRunEvent<"report">["what"], id: string) => number {
   const groups = groupBy(report, ({ what, id }) => `${what} ${id}`)
   return (what, id) => groups.get(`${what} ${id}`)?.length ?? 0
 }
 
-export function inOrder({ events, inputs, stored }: Standing): Judged {
+export function checkOrder({ events, inputs, stored }: KafkaRunState): RecordCheckResult {
   const count = reportCounts(events)
   const byId = new Map(inputs.map((input) => [input.id, input]))
   const ranks = new Map([...new Set([...inputs, ...events.report].map(({ id }) => id))].map((id, rank) => [id, rank]))
-  const keyed = pairsIn(stored).flatMap(({ id, output }) => {
+  const keyed = pairWithIds(stored).flatMap(({ id, output }) => {
     const input = byId.get(id)
     const wasSentOnce = !input && count("sent", id) === 1 && count("acknowledged", id) > 0
     const key = wasSentOnce ? output.key : (input?.key ?? null)
@@ -45,20 +47,23 @@ export function inOrder({ events, inputs, stored }: Standing): Judged {
   const late = steps.find(({ id, before }) => (ranks.get(id) ?? 0) < (ranks.get(before) ?? 0))
   return [
     steps.length,
-    late && { id: late.id, says: `${late.id} comes after ${late.before}, which has the same key and was sent later` },
+    late && {
+      id: late.id,
+      message: `${late.id} comes after ${late.before}, which has the same key and was sent later`,
+    },
   ]
 }
 
 /** Equal outputs. More than `allowed` of them are duplicates. */
-interface Copies {
+interface EqualOutputs {
   readonly id: string | undefined
-  readonly same: readonly [Pick<Appearance, "output">, ...Pick<Appearance, "output">[]]
+  readonly same: readonly [Pick<MatchedOutput, "output">, ...Pick<MatchedOutput, "output">[]]
   readonly allowed: number
 }
 
-function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[] {
+function groupEqualOutputs({ events, spec, inputs, stored }: KafkaRunState): readonly EqualOutputs[] {
   if (spec.expect === "baseline")
-    return (spec.learnt?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
+    return (spec.profile?.baseline ?? []).flatMap(({ sink, outputs, fields, hasCounts, isTable }) => {
       // With fewer inputs, different outputs can become equal.
       if (events.cleaned.length > 0 && !fields.includes(inputField)) return []
       const expected = groupBy(outputs, (one) => signatureOf(one, fields))
@@ -75,7 +80,7 @@ function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[]
     })
   const count = reportCounts(events)
   const ids = new Set(inputs.map(({ id }) => id))
-  const pairs = pairsIn(stored).filter(({ output }) => isEvidence(spec, output.sink))
+  const pairs = pairWithIds(stored).filter(({ output }) => isEvidence(spec, output.sink))
   return [...groupBy(pairs, ({ id, output }) => `${output.sink} ${id}`).values()].map((same) => {
     const [{ id }] = same
     // A producer that starts again may send its records again.
@@ -83,40 +88,40 @@ function copiesIn({ events, spec, inputs, stored }: Standing): readonly Copies[]
   })
 }
 
-const nameOf = ({ id, same }: Copies): string => id ?? `the output with ${contentText(same[0].output)}`
+const nameOf = ({ id, same }: EqualOutputs): string => id ?? `the output with ${formatContent(same[0].output)}`
 
-export function once(run: Standing): Judged {
-  const all = copiesIn(run)
+export function checkExactlyOnce(run: KafkaRunState): RecordCheckResult {
+  const all = groupEqualOutputs(run)
   const many = all.find(({ same, allowed }) => same.length > allowed)
   const sink = many?.same[0].output.sink
   return [
     all.length,
     many && {
       id: many.id,
-      says: `${nameOf(many)} ${sink === sinks.reports ? "was processed" : `is in ${sink}`} ${many.same.length} times`,
+      message: `${nameOf(many)} ${sink === sinks.reports ? "was processed" : `is in ${sink}`} ${many.same.length} times`,
     },
   ]
 }
 
 /** The number of the first event that was worse than a graceful shutdown or a joining instance. */
-function firstFailureIn(events: Events): number {
+function findFirstFailure(events: KafkaRunEvents): number {
   const failures = [
     events.fault.find(({ fault }) => faultKinds[fault.kind].family !== "clean"),
     // On a busy machine, a session can expire without any fault.
     events.error.find(({ error }) => error === "UNKNOWN_MEMBER_ID" || error === "FENCED_MEMBER_EPOCH"),
     events.note.find(({ isFailure }) => isFailure),
-    crashesIn(events)[0],
+    findCrashes(events)[0],
     events.expiry[0],
   ]
   return Math.min(...failures.flatMap((one) => one?.number ?? []))
 }
 
-export function onceWhileClean(run: Standing): Judged {
+export function checkCleanRebalance(run: KafkaRunState): RecordCheckResult {
   if (run.inputs.length === 0) return [0]
-  const end = firstFailureIn(run.events)
-  const many = copiesIn(run).find(({ same, allowed }) => (same[allowed]?.output.number ?? end) < end)
+  const end = findFirstFailure(run.events)
+  const many = groupEqualOutputs(run).find(({ same, allowed }) => (same[allowed]?.output.number ?? end) < end)
   return [
     run.events.fault.filter(({ number }) => number < end).length,
-    many && { id: many.id, says: `${nameOf(many)} was processed again, although nothing had failed` },
+    many && { id: many.id, message: `${nameOf(many)} was processed again, although nothing had failed` },
   ]
 }

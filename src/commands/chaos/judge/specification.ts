@@ -1,9 +1,9 @@
-import type { Setup } from "../options/setup.ts"
-import type { Baseline } from "./baseline.ts"
+import type { ChaosSetup } from "../options/setup.ts"
+import type { OutputBaseline } from "./baseline.ts"
 import { sinks } from "./events.ts"
 
 /** What the runs without faults have shown. */
-export interface Learnt {
+export interface ApplicationProfile {
   readonly inputCount: number
   /** The requests that the service refuses. */
   readonly rejected: ReadonlySet<string>
@@ -15,43 +15,43 @@ export interface Learnt {
   readonly failureCount: number
   /** The longest wait for an output, in seconds. */
   readonly longestGap: number
-  readonly baseline?: Baseline | undefined
+  readonly baseline?: OutputBaseline | undefined
 }
 
 /** What a run is judged by. */
-export interface Specification
-  extends Pick<Setup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
-    Pick<Setup, "expect" | "properties" | "idField" | "ignore" | "allowOvercount">,
-    Pick<Setup, "timeout" | "startTimeout" | "slow"> {
-  readonly learnt?: Learnt | undefined
+export interface RunSpecification
+  extends Pick<ChaosSetup, "input" | "output" | "deadLetter" | "results" | "processed" | "load" | "records" | "proxy">,
+    Pick<ChaosSetup, "expect" | "properties" | "idField" | "ignore" | "allowOvercount">,
+    Pick<ChaosSetup, "timeout" | "startTimeout" | "slow"> {
+  readonly profile?: ApplicationProfile | undefined
   /** A run that repeats a known failure need not wait as long as one that may find it. */
   readonly waits?: "briefly" | "long" | undefined
 }
 
 /** The sinks that the user has named, without `deadLetter`. */
-export const namedSinks = ({ output, results, processed }: Specification): readonly string[] => [
+export const namedSinks = ({ output, results, processed }: RunSpecification): readonly string[] => [
   ...output,
   ...(results === undefined ? [] : [sinks.results]),
   ...(processed === undefined ? [] : [sinks.log]),
 ]
 
-export const isDeadLetter = (spec: Specification, sink: string): boolean =>
+export const isDeadLetter = (spec: RunSpecification, sink: string): boolean =>
   spec.deadLetter.includes(sink) ||
   (/(^|[._-])(dlq|dlt|dead(letters?)?)($|[._-])/i.test(sink) && namedSinks(spec).join() !== sink)
 
-export const regularSinks = (spec: Specification): readonly string[] =>
+export const regularSinks = (spec: RunSpecification): readonly string[] =>
   namedSinks(spec).filter((sink) => !isDeadLetter(spec, sink))
 
 /** Whether an output there is the result of an input. Other topics are the application's own business. */
-export const isJudged = (spec: Specification, sink: string): boolean =>
+export const isCheckedSink = (spec: RunSpecification, sink: string): boolean =>
   sink === sinks.reports || namedSinks(spec).includes(sink) || isDeadLetter(spec, sink)
 
 /** The log counts only if it is the only sink, because a kill can come between a write and its log line. */
-export const isEvidence = (spec: Specification, sink: string): boolean =>
+export const isEvidence = (spec: RunSpecification, sink: string): boolean =>
   sink !== sinks.log || regularSinks(spec).length === 1
 
 /** The sinks that must not stay empty. A further output may be meant for rare cases, such as failures. */
-export function mainSinks(spec: Specification): readonly string[] {
+export function mainSinks(spec: RunSpecification): readonly string[] {
   const regular = regularSinks(spec)
   const topics = spec.output.filter((topic) => regular.includes(topic))
   const first = topics.find((topic) => !/error|fail|retry|invalid|reject/i.test(topic)) ?? topics[0]
@@ -59,12 +59,12 @@ export function mainSinks(spec: Specification): readonly string[] {
 }
 
 /** The sinks that each input must reach. If there are none, any sink will do. */
-export function requiredSinks(spec: Specification): readonly string[] {
+export function requiredSinks(spec: RunSpecification): readonly string[] {
   if (spec.expect === "each-output") return regularSinks(spec)
   // Inputs of several topics can share a key, so the output of one could hide the loss of another.
   const needsAll = spec.results !== undefined || spec.processed !== undefined || spec.input.length > 1
-  return needsAll ? (spec.learnt?.complete.filter((sink) => sink !== sinks.log) ?? []) : []
+  return needsAll ? (spec.profile?.complete.filter((sink) => sink !== sinks.log) ?? []) : []
 }
 
 /** Whether Quorate or the load supplies inputs. Otherwise the application only produces. */
-export const isFed = ({ input, load }: Specification): boolean => input.length > 0 || load !== undefined
+export const hasInputSource = ({ input, load }: RunSpecification): boolean => input.length > 0 || load !== undefined

@@ -1,44 +1,50 @@
-import { type Consumption, consumptionOf } from "./consumption.ts"
-import { compared, type Difference } from "./differences.ts"
-import type { Events } from "./events.ts"
-import { type Ledger, ledgerOf } from "./ledger.ts"
-import { type Learnt, regularSinks, type Specification } from "./specification.ts"
+import { type ConsumerProgress, computeConsumerProgress } from "./consumption.ts"
+import { type BaselineDifference, compareWithBaseline } from "./differences.ts"
+import type { KafkaRunEvents } from "./events.ts"
+import { buildLedger, type RecordLedger } from "./ledger.ts"
+import { type ApplicationProfile, type RunSpecification, regularSinks } from "./specification.ts"
 
 /** The events of a run so far, and what follows from them. */
-export interface Standing extends Ledger, Consumption {
-  readonly events: Events
-  readonly spec: Specification
+export interface KafkaRunState extends RecordLedger, ConsumerProgress {
+  readonly events: KafkaRunEvents
+  readonly spec: RunSpecification
   /** The number of outputs that were compared with the baseline. */
   readonly comparisons: number
-  readonly difference: Difference | undefined
+  readonly difference: BaselineDifference | undefined
 }
 
-export function standingOf(events: Events, spec: Specification, ledger = ledgerOf(events, spec)): Standing {
-  const consumption = consumptionOf(events, ledger.inputs, spec)
+export function computeRunState(
+  events: KafkaRunEvents,
+  spec: RunSpecification,
+  ledger = buildLedger(events, spec),
+): KafkaRunState {
+  const consumption = computeConsumerProgress(events, ledger.inputs, spec)
   const [comparisons, difference] =
-    spec.learnt?.baseline && events.fed.length > 0 ? compared(events, ledger, consumption, spec) : [0]
+    spec.profile?.baseline && events.inputEnded.length > 0
+      ? compareWithBaseline(events, ledger, consumption, spec)
+      : [0]
   return { events, spec, ...ledger, ...consumption, comparisons, difference }
 }
 
 /** The sinks that have every input. */
-export function completeSinks({ spec, inputs, excused, sinksOf }: Standing): readonly string[] {
-  const due = inputs.filter(({ id, outcome }) => outcome === "accepted" && !excused.has(id))
+export function completeSinks({ spec, inputs, exempt, sinksOf }: KafkaRunState): readonly string[] {
+  const due = inputs.filter(({ id, outcome }) => outcome === "accepted" && !exempt.has(id))
   return regularSinks(spec).filter((sink) => due.length > 0 && due.every(({ id }) => sinksOf.get(id)?.has(sink)))
 }
 
 /** The longest time in which no output came, counted from the first input. */
-function longestGapIn({ events, stored }: Standing): number {
+function findLongestGap({ events, stored }: KafkaRunState): number {
   const times = [...events.input.slice(0, 1), ...stored.map(({ output }) => output)]
     .map(({ at }) => at)
     .filter((at) => at <= (events.end[0]?.at ?? at))
   return times.reduce((most, at, index) => Math.max(most, at - (times[index - 1] ?? at)), 0)
 }
 
-export const learntFrom = (run: Standing): Learnt => ({
+export const learnProfile = (run: KafkaRunState): ApplicationProfile => ({
   inputCount: run.inputs.length,
   rejected: new Set(run.inputs.filter(({ outcome }) => outcome === "rejected").map(({ id }) => id)),
   links: new Map([...run.matches].map(([sink, { links }]) => [sink, links])),
   complete: completeSinks(run),
   failureCount: run.failureCount,
-  longestGap: longestGapIn(run),
+  longestGap: findLongestGap(run),
 })

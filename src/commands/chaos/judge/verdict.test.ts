@@ -4,10 +4,10 @@ import {
   consumed,
   crashed,
   ended,
+  endOfInput,
   event,
   exited,
   fault,
-  fed,
   fetched,
   inputs,
   keyless,
@@ -20,9 +20,9 @@ import {
   request,
   rows,
   runOf,
+  runStateAfter,
   type Step,
   specOf,
-  standingAfter,
   started,
   uses,
   verdictText,
@@ -30,14 +30,14 @@ import {
 } from "../../../../test/chaos-events.ts"
 import type { ApplicationProperty } from "../types.ts"
 import { sinks } from "./events.ts"
-import { obstacleIn, unusedIn } from "./obstacles.ts"
-import type { Specification } from "./specification.ts"
-import { verdictOf } from "./verdict.ts"
+import { explainUntestable, findUnusedOption } from "./obstacles.ts"
+import type { RunSpecification } from "./specification.ts"
+import { decideVerdict } from "./verdict.ts"
 
-type Row = readonly [title: string, spec: Specification, steps: Step, says: string]
+type Row = readonly [title: string, spec: RunSpecification, steps: Step, message: string]
 
 const verdicts = (...table: Row[]): void =>
-  test.each(table)("%s", (_, spec, steps, says) => expect(verdictText(runOf(spec, steps))).toContain(says))
+  test.each(table)("%s", (_, spec, steps, message) => expect(verdictText(runOf(spec, steps))).toContain(message))
 
 const ab = consumed("a b")
 const kill = fault("kill")
@@ -167,7 +167,12 @@ describe("other properties", () => {
     ["all is committed", commits, whole, "passed"],
     ["a commit after the end", commits, [waiting, outputs("b"), ended("stalled"), committed(2)], "commits-catch-up: b"],
     ["a crash", checking("never-crashes"), [withoutB, crashed, ended("crashed")], "never-crashes: instance 1"],
-    ["a kill is no crash", checking("never-crashes"), [whole, exited({ isAsked: true, error: "SIGKILL" })], "passed"],
+    [
+      "a kill is no crash",
+      checking("never-crashes"),
+      [whole, exited({ isRequested: true, error: "SIGKILL" })],
+      "passed",
+    ],
   )
 
   test.each([
@@ -176,7 +181,7 @@ describe("other properties", () => {
     ["repeating", true],
     ["exited", false],
   ] as const)("an application that ends as %s must do so again: %s", (ending, mustRepeat) =>
-    expect(verdictOf(runOf(plain, [waiting, kill, ended(ending)])).breach).toMatchObject({
+    expect(decideVerdict(runOf(plain, [waiting, kill, ended(ending)])).violation).toMatchObject({
       property: "catches-up",
       mustRepeat,
     }),
@@ -195,7 +200,12 @@ describe("doubts", () => {
     ["a port in use", plain, [waiting, kill, exited({ error: "1", clash: "EADDRINUSE" })], "undecided, clash"],
     ["a slow restart", plain, [waiting, kill, ended("never-started")], "undecided, start"],
     ["crashes without a fault", plain, [ab, crashed, ended("crashed")], "undecided, start"],
-    ["a failed query", plain, [withoutB, event("mishap", { says: "no table" })], "undecided, mishap: no table"],
+    [
+      "a failed query",
+      plain,
+      [withoutB, event("harnessError", { message: "no table" })],
+      "undecided, harnessError: no table",
+    ],
     ["an interrupt", plain, [withoutB, ended("stopped")], "undecided, stopped"],
   )
 })
@@ -248,16 +258,16 @@ describe("options that do not fit the application", () => {
     ["an aggregate", first, [started, ab, outputs("odd=1")], "--expect baseline"],
     ["a producer without reports", producer, [started, outputs("a")], "no acknowledgement"],
     ["no HTTP port", http, started, "--service-port"],
-    ["an empty load", http, [started, fed(http)], "--load supplied no input"],
-  ])("%s", (_, spec, steps, says) => expect(obstacleIn(standingAfter(spec, steps))).toContain(says))
+    ["an empty load", http, [started, endOfInput(http)], "--load supplied no input"],
+  ])("%s", (_, spec, steps, message) => expect(explainUntestable(runStateAfter(spec, steps))).toContain(message))
 
   test.each([
     [{ input: ["in", "paid"] }, "never read paid"],
     [{ proxy: "5433:localhost:5432" }, "never connected to the proxy"],
     [{ idField: "uuid" }, "no output has the field uuid"],
-  ])("unused: %j", (options, says) => expect(unusedIn(runOf(specOf(options), whole))).toContain(says))
+  ])("unused: %j", (options, message) => expect(findUnusedOption(runOf(specOf(options), whole))).toContain(message))
 
   test("options that fit", () => {
-    expect(obstacleIn(runOf(first, whole)) ?? unusedIn(runOf(first, whole))).toBeUndefined()
+    expect(explainUntestable(runOf(first, whole)) ?? findUnusedOption(runOf(first, whole))).toBeUndefined()
   })
 })

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { test } from "vitest"
-import { Connection, newTicket } from "../../../wire/zookeeper/connection.ts"
+import { newSessionCredentials, ZooKeeperConnection } from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
 import { assertLocks, testLocks } from "../library.ts"
 import type { LockContext, LockOptions } from "./types.ts"
@@ -9,12 +9,12 @@ import type { LockContext, LockOptions } from "./types.ts"
 const election =
   (bug?: "never steps down" | "keeps its node" | "has one token") =>
   async ({ connectString, leading, crash }: LockContext) => {
-    const connection = await Connection.open(
+    const connection = await ZooKeeperConnection.open(
       { host: "127.0.0.1", port: Number(connectString.split(":").at(-1)) },
       { timeout: 20_000 },
       {},
     )
-    await connection.handshake(newTicket(3000), 0)
+    await connection.handshake(newSessionCredentials(3000), 0)
     const create = requests.operation({ f: "create", path: "/leader", value: "", ephemeral: bug !== "keeps its node" })
     let isStopped = false
     async function work(): Promise<void> {

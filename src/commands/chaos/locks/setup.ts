@@ -1,16 +1,16 @@
 import * as z from "zod"
 import { checkOptions } from "../../../support/validate.ts"
-import { inPlaceholders, optionError } from "../options/conflicts.ts"
+import { findPlaceholderConflicts, optionError } from "../options/conflicts.ts"
 import { optionsSchema } from "../options/schema.ts"
-import { applicationIn, patternIn, type Setup } from "../options/setup.ts"
+import { type ChaosSetup, parseApplication, parsePattern } from "../options/setup.ts"
 import { lockFaultNames, lockFaults, lockPropertyNames } from "./catalogue.ts"
-import type { Limits } from "./judge/events.ts"
+import type { LockTimeLimits } from "./judge/events.ts"
 import type { LockApplication, LockFault, LockFaultKind, LockOptions, LockProperty } from "./types.ts"
 
 /** The options with their defaults, and what the search has learnt. */
 export interface LockSetup
   extends Omit<LockOptions, "env" | "restart" | "startTimeout" | "parallel">,
-    Pick<Setup, "env" | "restart" | "startTimeout" | "parallel"> {
+    Pick<ChaosSetup, "env" | "restart" | "startTimeout" | "parallel"> {
   readonly application: LockApplication
   readonly zookeeper: number
   readonly instances: number
@@ -22,7 +22,7 @@ export interface LockSetup
   /** The fault types that the user has named. */
   readonly requested: readonly LockFaultKind[]
   /** Unknown in the first run. */
-  readonly limits?: Limits
+  readonly limits?: LockTimeLimits
 }
 
 const kind = z.enum(lockFaultNames)
@@ -78,7 +78,7 @@ export const lockOptionsSchema = optionsSchema
   .partial()
 
 /** Why a fault type cannot be injected with these options. */
-export function obstacleTo(name: LockFaultKind, { application, zookeeper }: LockSetup): string | undefined {
+export function explainInapplicable(name: LockFaultKind, { application, zookeeper }: LockSetup): string | undefined {
   const isFunction = typeof application === "function"
   if (name.endsWith("-server") && zookeeper < 3) return "a failover needs at least 3 servers"
   if (name === "pause" && isFunction) return "a function cannot be paused"
@@ -87,16 +87,16 @@ export function obstacleTo(name: LockFaultKind, { application, zookeeper }: Lock
 }
 
 /** Checks the options before anything starts, and fills in the defaults. */
-export function lockSetupOf(application: LockApplication, options: LockOptions): LockSetup {
+export function createLockSetup(application: LockApplication, options: LockOptions): LockSetup {
   checkOptions(lockOptionsSchema, options)
   const { plan, parallel, leading, faults = ["default"], skipFaults = [] } = options
   const named = plan?.map((one) => one.kind) ?? faults
   const setup: LockSetup = {
     ...options,
-    application: applicationIn(application),
+    application: parseApplication(application),
     zookeeper: options.zookeeper ?? 3,
     instances: options.instances ?? 2,
-    leading: leading === undefined ? undefined : patternIn("leading", leading),
+    leading: leading === undefined ? undefined : parsePattern("leading", leading),
     env: options.env ?? {},
     // A leader commonly exits when it has lost its session, and with any exit code.
     restart: options.restart ?? "always",
@@ -116,13 +116,13 @@ export function lockSetupOf(application: LockApplication, options: LockOptions):
 function rejectConflicts(setup: LockSetup): void {
   const { application, leading, plan, kinds, requested } = setup
   for (const name of requested) {
-    const obstacle = kinds.includes(name) ? obstacleTo(name, setup) : "it is also skipped"
+    const obstacle = kinds.includes(name) ? explainInapplicable(name, setup) : "it is also skipped"
     if (obstacle) throw optionError(plan ? "plan" : "faults", `cannot inject ${name}: ${obstacle}`)
   }
   if (!plan && kinds.length === 0) throw optionError("skipFaults", "no fault is left to inject")
   if (leading && typeof application === "function")
     throw optionError("leading", "only for a command. A function calls leading() on its argument")
-  const [conflict] = inPlaceholders(
+  const [conflict] = findPlaceholderConflicts(
     setup,
     (name) => /^(broker|proxy)/.test(name) && "is only for Kafka. The servers are in {zookeeper}",
   )

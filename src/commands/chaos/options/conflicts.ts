@@ -1,28 +1,30 @@
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { mentions, namesInBraces, placeholderLike, proxyNames } from "./placeholders.ts"
-import type { Setup } from "./setup.ts"
+import { findSimilarPlaceholder, mentions, namesInBraces, proxyNames } from "./placeholders.ts"
+import type { ChaosSetup } from "./setup.ts"
 
-type OptionName = keyof Setup | "command" | "leading"
+type OptionName = keyof ChaosSetup | "command" | "leading"
 type Conflicts = Iterable<readonly [option: OptionName, says: string]>
 
 /** The message begins with the option, which the command line replaces with its flag or its line in a file. */
-export const optionError = (option: OptionName, says: string): QuorateError =>
-  new QuorateError("USAGE", `${option}: ${says}`)
+export const optionError = (option: OptionName, message: string): QuorateError =>
+  new QuorateError("USAGE", `${option}: ${message}`)
 
 /** Throws if options contradict each other, or if one of them could have no effect. */
-export function rejectConflicts(setup: Setup): void {
+export function rejectConflicts(setup: ChaosSetup): void {
   if (setup.input.length + setup.output.length === 0 && !setup.load)
     throw new QuorateError("USAGE", "expected the input topic, the output topic, or both")
-  const [first] = [inInputs, inChecks, inFunction, inProxies].flatMap((find) => [...find(setup)])
+  const [first] = [findInputConflicts, findCheckConflicts, findFunctionConflicts, findProxyConflicts].flatMap(
+    (find) => [...find(setup)],
+  )
   if (first) throw optionError(...first)
 }
 
-function repeatedIn<T>(values: readonly T[]): T | undefined {
+function findDuplicate<T>(values: readonly T[]): T | undefined {
   return [...groupBy(values, (one) => one)].find(([one, same]) => one !== undefined && same.length > 1)?.[0]
 }
 
-function* inInputs({ input, output, deadLetter, records, load }: Setup): Conflicts {
+function* findInputConflicts({ input, output, deadLetter, records, load }: ChaosSetup): Conflicts {
   for (const topic of input) {
     if (output.includes(topic)) yield ["output", `${topic} cannot be both the input and an output`]
     if (deadLetter.includes(topic)) yield ["deadLetter", `${topic} cannot be both the input and a dead-letter topic`]
@@ -32,11 +34,11 @@ function* inInputs({ input, output, deadLetter, records, load }: Setup): Conflic
   if (input.length === 0) yield ["records", "expected an input topic to write them to"]
   const stray = records.find(({ topic }) => topic && !input.includes(topic))
   if (stray) yield ["records", `${stray.topic} is not an input topic. Add it to input`]
-  const id = repeatedIn(records.map((record) => record.id))
+  const id = findDuplicate(records.map((record) => record.id))
   if (id) yield ["records", `the id ${id} appears twice. Make the ids unique, or leave them out`]
 }
 
-function* inChecks(setup: Setup): Conflicts {
+function* findCheckConflicts(setup: ChaosSetup): Conflicts {
   const { expect, input, output, load, results, processed } = setup
   const needsBaseline = "has no effect unless expect is baseline"
   if (expect !== "baseline" && setup.ignore.length > 0) yield ["ignore", needsBaseline]
@@ -49,34 +51,37 @@ function* inChecks(setup: Setup): Conflicts {
   if (setup.idField && setup.match) yield ["idField", "cannot be combined with match, which finds the id itself"]
 }
 
-function* inFunction({ application, port, processed }: Setup): Conflicts {
+function* findFunctionConflicts({ application, port, processed }: ChaosSetup): Conflicts {
   if (typeof application !== "function") return
   if (port) yield ["port", "only for a command. A function receives the brokers in its argument"]
   if (processed) yield ["processed", "only for a command. A function calls processed() on its argument"]
 }
 
 /** The options that take placeholders. */
-type Templates = Pick<Setup, "env" | "beforeRun" | "load" | "results"> & { readonly application: unknown }
+type Templates = Pick<ChaosSetup, "env" | "beforeRun" | "load" | "results"> & { readonly application: unknown }
 
 const wordsOf = ({ application }: Templates): readonly string[] => (Array.isArray(application) ? application : [])
 
 /** `lackOf` says why a placeholder has no value in this check. */
-export function* inPlaceholders(setup: Templates, lackOf: (name: string) => string | false): Conflicts {
+export function* findPlaceholderConflicts(
+  setup: Templates,
+  explainMissing: (name: string) => string | false,
+): Conflicts {
   const texts = { ...setup, command: wordsOf(setup).join(" "), env: Object.values(setup.env).join(" ") }
   for (const option of ["command", "env", "beforeRun", "load", "results"] as const)
     for (const name of namesInBraces(texts[option])) {
-      const meant = placeholderLike(name)
+      const meant = findSimilarPlaceholder(name)
       const orEscape = `To pass it on as it is, write {{${name}}}`
-      if (meant === name && lackOf(name)) yield [option, `{${name}} ${lackOf(name)}. ${orEscape}`]
+      if (meant === name && explainMissing(name)) yield [option, `{${name}} ${explainMissing(name)}. ${orEscape}`]
       // A command may have templates of its own, and words such as {part} resemble a short name by chance.
       if (meant && meant !== name && (option === "env" || meant.length > 4))
         yield [option, `{${name}} is not a placeholder; did you mean {${meant}}? ${orEscape}`]
     }
 }
 
-function* inProxies(setup: Setup): Conflicts {
+function* findProxyConflicts(setup: ChaosSetup): Conflicts {
   const proxies = setup.proxy.flatMap((_, index) => proxyNames(index))
-  yield* inPlaceholders(
+  yield* findPlaceholderConflicts(
     setup,
     (name) =>
       name.startsWith("proxy") &&
@@ -92,6 +97,6 @@ function* inProxies(setup: Setup): Conflicts {
         `the application is not told the address of the proxy for ${host}:${port}. Use {${address}} or {${portName}} in env or in the command, or write LISTENPORT:HOST:PORT`,
       ]
   }
-  const port = repeatedIn([setup.port, setup.servicePort, ...setup.proxy.map(({ listenPort }) => listenPort)])
+  const port = findDuplicate([setup.port, setup.servicePort, ...setup.proxy.map(({ listenPort }) => listenPort)])
   if (port) yield [port === setup.servicePort ? "servicePort" : "proxy", `port ${port} is used twice`]
 }

@@ -1,12 +1,13 @@
 import { afterEach, expect, test, vi } from "vitest"
-import { environmentOf, filled, type Places, withCodeEscaped } from "./placeholders.ts"
+import { buildEnvironment, escapeInlineCode, fillPlaceholders, type PlaceholderValues } from "./placeholders.ts"
 
 const proxies = [
   { host: "p", port: 5 },
   { host: "::1", port: 6 },
 ]
-const places: Places = { brokers: ["a:1", "b:2"], port: 80, run: 7, instance: 2, dir: "/$&", proxies }
-const started = (command: readonly string[]) => withCodeEscaped(command).map((word) => filled(word, places))
+const placeholders: PlaceholderValues = { brokers: ["a:1", "b:2"], port: 80, run: 7, instance: 2, dir: "/$&", proxies }
+const started = (command: readonly string[]) =>
+  escapeInlineCode(command).map((word) => fillPlaceholders(word, placeholders))
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -35,7 +36,7 @@ test("a script's own flags do not mark code", () => {
 
 test("inherited brokers are replaced in any spelling, and the user's variables take precedence", () => {
   for (const name of ["KAFKA_BROKERS", "KAFKA_URL", "SPRING_KAFKA_BOOTSTRAPSERVERS", "PORT"]) vi.stubEnv(name, "old")
-  const env = environmentOf({ KAFKA_URL: "", KAFKA_BROKER: "kafka://{broker}", EMPTY: "" }, places)
+  const env = buildEnvironment({ KAFKA_URL: "", KAFKA_BROKER: "kafka://{broker}", EMPTY: "" }, placeholders)
   expect(env).toMatchObject({ KAFKA_BROKERS: "a:1,b:2", SPRING_KAFKA_BOOTSTRAPSERVERS: "a:1,b:2", PORT: "old" })
   expect(env).toMatchObject({ KAFKA_BROKER: "kafka://a:1", EMPTY: "", QUARKUS_HTTP_PORT: "80", QUORATE_RUN: "7" })
   expect(env).not.toHaveProperty("KAFKA_URL")

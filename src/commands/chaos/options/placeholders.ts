@@ -1,10 +1,10 @@
 import { normaliseName } from "../../../support/nearest.ts"
 import { editDistance } from "../../../support/similar-names.ts"
-import { addressText } from "../../../wire/url.ts"
+import { formatAddress } from "../../../wire/url.ts"
 import { brokerVariables, instanceVariables, runVariables, zooKeeperVariables } from "./variables.ts"
 
 /** What the placeholders stand for, for one instance or command in one run. */
-export interface Places {
+export interface PlaceholderValues {
   readonly brokers: readonly string[]
   /** The connect string, in a run on ZooKeeper. */
   readonly zookeeper?: string
@@ -26,7 +26,7 @@ export const proxyNames = (index: number): readonly [string, string, string] => 
 }
 
 /** The placeholder that a name is, or misses by one typing error. */
-export function placeholderLike(name: string): string | undefined {
+export function findSimilarPlaceholder(name: string): string | undefined {
   const names = [...fixedNames, ...proxyNames(Number(/[1-9]\d*/.exec(name) ?? 1) - 1)]
   const letters = (word: string): string => [...normaliseName(word)].sort().join("")
   return (
@@ -35,23 +35,31 @@ export function placeholderLike(name: string): string | undefined {
   )
 }
 
-function valuesOf({ brokers, proxies, port, run, instance, dir, zookeeper }: Places): ReadonlyMap<string, unknown> {
+function indexByName({
+  brokers,
+  proxies,
+  port,
+  run,
+  instance,
+  dir,
+  zookeeper,
+}: PlaceholderValues): ReadonlyMap<string, unknown> {
   const [broker, brokerHost, brokerPort] = /^(.*):(\d+)$/.exec(brokers[0] ?? "") ?? []
   return new Map<string, unknown>([
     ...Object.entries({ brokers: brokers.join(","), broker, "broker-host": brokerHost, "broker-port": brokerPort }),
     ...Object.entries({ port, run, instance, dir, zookeeper }),
     ...proxies.flatMap((proxy, index) => {
-      const values = [addressText(proxy), proxy.host, proxy.port]
+      const values = [formatAddress(proxy), proxy.host, proxy.port]
       return proxyNames(index).map((name, at) => [name, values[at]] as const)
     }),
   ])
 }
 
 /** Replaces placeholders such as `{port}`, and turns the escape `{{port}}` into `{port}`. Other braces stay. */
-export function filled(text: string, places: Places): string {
-  const values = valuesOf(places)
+export function fillPlaceholders(text: string, placeholders: PlaceholderValues): string {
+  const values = indexByName(placeholders)
   return text.replaceAll(braces, (all, escaped?: string, name = "") =>
-    escaped && placeholderLike(escaped) ? `{${escaped}}` : `${values.get(name) ?? all}`,
+    escaped && findSimilarPlaceholder(escaped) ? `{${escaped}}` : `${values.get(name) ?? all}`,
   )
 }
 
@@ -68,10 +76,12 @@ const codeFlag = "(?:-[a-zA-Z]?[cepr]|--eval|--print|eval)"
 const beforeCode = new RegExp(`${interpreter} (?:.* )?${codeFlag}$`)
 const embeddedCode = new RegExp(String.raw`^--eval=.*|${interpreter} (?:-\S+ )*${codeFlag} (["']).*\1`, "s")
 
-/** Escapes the braces of inline programs, as after `node -e` or `python -c`, so that `filled` restores them. */
-export function withCodeEscaped(command: readonly string[]): readonly string[] {
+/** Escapes the braces of inline programs, as after `node -e` or `python -c`, so that `fillPlaceholders` restores them. */
+export function escapeInlineCode(command: readonly string[]): readonly string[] {
   const escaped = (code: string): string =>
-    code.replaceAll(braces, (all, twice?: string, once = "") => (placeholderLike(twice ?? once) ? `{${all}}` : all))
+    code.replaceAll(braces, (all, twice?: string, once = "") =>
+      findSimilarPlaceholder(twice ?? once) ? `{${all}}` : all,
+    )
   return command.map((word, at) =>
     /[\s(]/.test(word) && beforeCode.test(command.slice(0, at).join(" "))
       ? escaped(word)
@@ -80,8 +90,11 @@ export function withCodeEscaped(command: readonly string[]): readonly string[] {
 }
 
 /** The environment of an instance or a command: the inherited variables, the defaults, and the user's. */
-export function environmentOf(env: Readonly<Record<string, string>>, places: Places): NodeJS.ProcessEnv {
-  const addresses = places.zookeeper ? zooKeeperVariables : brokerVariables
+export function buildEnvironment(
+  env: Readonly<Record<string, string>>,
+  placeholders: PlaceholderValues,
+): NodeJS.ProcessEnv {
+  const addresses = placeholders.zookeeper ? zooKeeperVariables : brokerVariables
   // Spring and .NET also read other spellings, such as SPRING_KAFKA_BOOTSTRAPSERVERS.
   const bySpelling = new Map(Object.entries(addresses).map(([name, value]) => [normaliseName(name), value]))
   const defaults: Record<string, string> = { ...instanceVariables, ...addresses, ...runVariables }
@@ -93,6 +106,6 @@ export function environmentOf(env: Readonly<Record<string, string>>, places: Pla
   }
   for (const [name, value] of Object.entries({ ...defaults, ...env }))
     if (value === "" && name in defaults) delete all[name]
-    else all[name] = filled(value, places)
+    else all[name] = fillPlaceholders(value, placeholders)
   return all
 }

@@ -7,7 +7,7 @@ import { lockDataOptions } from "../locks/setup.ts"
 import type { LockOptions } from "../locks/types.ts"
 import { fileBytesMax } from "./records/file.ts"
 import type { RecordData } from "./records/record.ts"
-import { dataOptions, recordsOf } from "./schema.ts"
+import { dataOptions, recordsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
 const format = "quorate-chaos/1"
@@ -21,22 +21,24 @@ const bytes = z.codec(z.strictObject({ base64: z.base64() }), z.instanceof(Uint8
 })
 const data: z.ZodType<RecordData> = z.union([z.string(), z.null(), bytes])
 const needed = z.array(z.enum(unsavedOptions)).optional()
-const ofKafka = dataOptions.required({ plan: true }).extend({ needs: needed, records: recordsOf(data).optional() })
-const ofLocks = lockDataOptions.required({ plan: true }).extend({ needs: needed })
+const kafkaSchema = dataOptions
+  .required({ plan: true })
+  .extend({ needs: needed, records: recordsSchema(data).optional() })
+const locksSchema = lockDataOptions.required({ plan: true }).extend({ needs: needed })
 
 type Differing = "plan" | "faults" | "skipFaults"
 
 /** The options of flags and files, before they are checked. With `zookeeper`, they are meant for a lock. */
-export type GivenOptions = Omit<ChaosOptions & LockOptions, Differing> & {
+export type UncheckedChaosOptions = Omit<ChaosOptions & LockOptions, Differing> & {
   readonly [Name in Differing]?: readonly NonNullable<(ChaosOptions | LockOptions)[Name]>[number][] | undefined
 }
 
 /** The options that a failure was found with, and the names of those that a replay must be given again. */
-type SavedFailure = GivenOptions & { readonly needs?: z.output<typeof needed> }
+type SavedFailure = UncheckedChaosOptions & { readonly needs?: z.output<typeof needed> }
 
 /** In a file for Kafka, `properties` is called `promises`, and `timeout` is called `patience`. */
-export function savedText(options: GivenOptions, failure: Pick<FailureOf, "plan" | "story">): string {
-  const contents: z.ZodObject = options.zookeeper ? ofLocks : ofKafka
+export function serializeFailure(options: UncheckedChaosOptions, failure: Pick<FailureOf, "plan" | "story">): string {
+  const contents: z.ZodObject = options.zookeeper ? locksSchema : kafkaSchema
   const needs = unsavedOptions.filter((name) => options[name] !== undefined)
   const addresses = [options.proxy ?? []].flat().map((proxy) => proxy.replace(/^\d+:/, ""))
   const story = failure.story.map((line) => addresses.reduce((text, one) => text.replaceAll(one, "HOST:PORT"), line))
@@ -55,10 +57,10 @@ export function readSaved(file: string): SavedFailure {
   checkDocument(document, z.object({ format: z.literal(format) }))
   const header = { format: z.string(), story: z.array(z.string()).optional() }
   if (partAt(document.data, ["zookeeper"]) !== undefined) {
-    checkDocument(document, ofLocks.extend(header))
-    return ofLocks.strip().parse(document.data)
+    checkDocument(document, locksSchema.extend(header))
+    return locksSchema.strip().parse(document.data)
   }
-  checkDocument(document, ofKafka.extend(header))
-  const { promises: properties, patience: timeout, ...options } = ofKafka.strip().parse(document.data)
+  checkDocument(document, kafkaSchema.extend(header))
+  const { promises: properties, patience: timeout, ...options } = kafkaSchema.strip().parse(document.data)
   return { ...options, properties, timeout }
 }

@@ -16,7 +16,7 @@ const faultSpellings = [...new Set([...faultNames.map(faultLabel), ...faultNames
 const callback = z.custom((given) => typeof given === "function", "a function")
 
 /** Input records, whose keys, values and headers are `data`. Files and the library represent bytes differently. */
-export const recordsOf = <Data extends z.ZodType>(data: Data) =>
+export const recordsSchema = <Data extends z.ZodType>(data: Data) =>
   z
     .array(
       z.strictObject({
@@ -70,7 +70,7 @@ export const dataOptions = z
 /** All options of the library. */
 export const optionsSchema = dataOptions
   .extend({
-    records: recordsOf(
+    records: recordsSchema(
       z.custom((given) => given === null || typeof given === "string" || isUint8Array(given), "text, bytes or null"),
     ),
     processed: z.union([name, z.custom(isRegExp)]),

@@ -1,21 +1,21 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { usualFaults } from "../catalogue.ts"
+import { defaultFaults } from "../catalogue.ts"
 import { faultPlans } from "../plans.ts"
-import { setupOf } from "./setup.ts"
+import { createSetup } from "./setup.ts"
 
 test("options are normalized", () => {
   const proxy = ["[::1]:5432", "8081:localhost:8080"]
   const faults = { faults: ["default", "poison"], skipFaults: ["lose-response"] } as const
   const records = [null, null, Uint8Array.of(200)].map((key) => ({ key, value: key }))
-  const setup = setupOf(["app", "{proxy}"], { input: "a", processed: /done/gi, proxy, records, ...faults })
+  const setup = createSetup(["app", "{proxy}"], { input: "a", processed: /done/gi, proxy, records, ...faults })
   expect(setup).toMatchObject({ input: ["a"], output: [], parallel: 1, requested: ["poison"], records })
   expect(setup.processed).toEqual(/done/i)
   expect(setup.proxy).toEqual([
     { host: "::1", port: 5432 },
     { listenPort: 8081, host: "localhost", port: 8080 },
   ])
-  expect(usualFaults.filter((kind) => !setup.kinds.includes(kind))).toEqual(["lose-answer"])
+  expect(defaultFaults.filter((kind) => !setup.kinds.includes(kind))).toEqual(["lose-answer"])
 })
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
   [{ input: "a", proxy: "5433:5432" }, "expected HOST:PORT"],
   [{ input: "a", proxy: "5432:localhost:5432" }, "connect to itself"],
 ])("the options %j are rejected", (options, says) => {
-  expect(() => setupOf(["node"], options as never)).toThrow(says)
+  expect(() => createSetup(["node"], options as never)).toThrow(says)
 })
 
 test.each([
@@ -47,8 +47,11 @@ test.each([
   [{ patience: 6, promises: ["order"] }, 6, ["order"]],
   [{ timeout: 5, patience: 6, properties: ["order"], promises: ["exactly-once"] }, 5, ["order", "exactly-once"]],
 ] as const)("%j sets the timeout %i, and adds the properties %j", (options, timeout, added) => {
-  const defaults = setupOf(["node"], { input: "a" }).properties
-  expect(setupOf(["node"], { input: "a", ...options })).toMatchObject({ timeout, properties: [...defaults, ...added] })
+  const defaults = createSetup(["node"], { input: "a" }).properties
+  expect(createSetup(["node"], { input: "a", ...options })).toMatchObject({
+    timeout,
+    properties: [...defaults, ...added],
+  })
 })
 
 test.each([
@@ -57,7 +60,11 @@ test.each([
 ] as const)("%s is the fault with the id %s", (name, id) => {
   const [byName, byId] = [name, id].map((kind) => fc.sample(faultPlans({ faults: [kind] }), { seed: 1, numRuns: 5 }))
   expect(byName).toEqual(byId)
-  const { plan } = setupOf(["node"], { input: "a", faults: [name, id], plan: [{ kind: name, at: "Fetch", count: 1 }] })
+  const { plan } = createSetup(["node"], {
+    input: "a",
+    faults: [name, id],
+    plan: [{ kind: name, at: "Fetch", count: 1 }],
+  })
   expect(plan).toEqual([{ kind: id, at: "Fetch", count: 1 }])
 })
 
@@ -65,12 +72,12 @@ test("plans have each usual fault that fits the application, and only its own re
   const faults = fc.sample(faultPlans({ requests: ["Produce", "Metadata"] }), { seed: 1, numRuns: 300 }).flat()
   expect(new Set(faults.map(({ at }) => at))).toEqual(new Set(["record", "Produce", "Metadata"]))
   expect(new Set(faults.map(({ kind }) => kind))).toEqual(
-    new Set(usualFaults.filter((kind) => !/^compact|^expire|^second|^dependency/.test(kind))),
+    new Set(defaultFaults.filter((kind) => !/^compact|^expire|^second|^dependency/.test(kind))),
   )
 })
 
 test("on Windows, a command gets no fault that needs SIGTERM", () => {
-  const { kinds } = setupOf(["app"], { input: "a" }, "win32")
+  const { kinds } = createSetup(["app"], { input: "a" }, "win32")
   expect(kinds.filter((kind) => ["kill", "stop", "second-instance"].includes(kind))).toEqual(["kill"])
-  expect(() => setupOf(["app"], { input: "a", faults: ["stop"] }, "win32")).toThrow("use WSL")
+  expect(() => createSetup(["app"], { input: "a", faults: ["stop"] }, "win32")).toThrow("use WSL")
 })

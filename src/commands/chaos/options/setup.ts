@@ -1,16 +1,16 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { checkOptions } from "../../../support/validate.ts"
 import { applicationProperties, faultId, propertyNames } from "../catalogue.ts"
-import { kindsIn } from "../plans.ts"
+import { resolveFaultKinds } from "../plans.ts"
 import type { Application, ApplicationProperty, FaultKind, FaultName, FaultPlan } from "../types.ts"
 import { optionError, rejectConflicts } from "./conflicts.ts"
-import { withCodeEscaped } from "./placeholders.ts"
+import { escapeInlineCode } from "./placeholders.ts"
 import { optionsSchema } from "./schema.ts"
 import type { ChaosOptions } from "./types.ts"
 
 /** The options with their defaults. */
-export interface Setup extends Omit<ChaosOptions, "promises" | "patience" | "proxy"> {
-  /** Each word of a command must pass through `filled`. */
+export interface ChaosSetup extends Omit<ChaosOptions, "promises" | "patience" | "proxy"> {
+  /** Each word of a command must pass through `fillPlaceholders`. */
   readonly application: Application
   readonly plan: FaultPlan | undefined
   readonly input: readonly string[]
@@ -38,26 +38,26 @@ const withFaultIds = (plan: FaultPlan<FaultName>): FaultPlan =>
   plan.map((fault) => ({ ...fault, kind: faultId(fault.kind) }))
 
 /** Checks the options before anything starts, and fills in the defaults. */
-export function setupOf(application: Application, options: ChaosOptions, platform = process.platform): Setup {
+export function createSetup(application: Application, options: ChaosOptions, platform = process.platform): ChaosSetup {
   const isCommand = typeof application !== "function"
   checkOptions(optionsSchema, options)
-  const proxy = listOf(options.proxy).map(proxyIn)
+  const proxy = toList(options.proxy).map(parseProxy)
   const hasFixedPort = options.port || options.servicePort || proxy.some(({ listenPort }) => listenPort)
   if (hasFixedPort && (options.parallel ?? 1) > 1)
     throw optionError("parallel", "a fixed port allows only one run at a time. Leave out the port or parallel")
-  const setup: Setup = {
+  const setup: ChaosSetup = {
     ...options,
-    ...checksOf(options),
-    ...faultsOf(options, isCommand && platform === "win32"),
-    application: applicationIn(application),
+    ...resolveChecks(options),
+    ...resolveFaults(options, isCommand && platform === "win32"),
+    application: parseApplication(application),
     plan: options.plan && withFaultIds(options.plan),
-    input: listOf(options.input),
-    output: listOf(options.output),
-    deadLetter: listOf(options.deadLetter),
-    ignore: listOf(options.ignore),
+    input: toList(options.input),
+    output: toList(options.output),
+    deadLetter: toList(options.deadLetter),
+    ignore: toList(options.ignore),
     restart: options.restart ?? "on-failure",
     env: options.env ?? {},
-    processed: options.processed === undefined ? undefined : patternIn("processed", options.processed),
+    processed: options.processed === undefined ? undefined : parsePattern("processed", options.processed),
     proxy,
     slow: options.slow ?? 3,
     outage: options.outage ?? 3,
@@ -70,21 +70,25 @@ export function setupOf(application: Application, options: ChaosOptions, platfor
 }
 
 /** Checks a command, and protects its inline code from placeholders. */
-export function applicationIn<Start extends (context: never) => unknown>(
+export function parseApplication<Start extends (context: never) => unknown>(
   given: readonly string[] | Start,
 ): readonly string[] | Start {
   if (typeof given === "function") return given
-  if (Array.isArray(given) && given[0]) return withCodeEscaped(given.map(String))
+  if (Array.isArray(given) && given[0]) return escapeInlineCode(given.map(String))
   throw new QuorateError(
     "USAGE",
     "expected a function that starts the application, or its command as an array of strings",
   )
 }
 
-const listOf = (given: string | readonly string[] = []): readonly string[] => [...new Set([given].flat())]
+const toList = (given: string | readonly string[] = []): readonly string[] => [...new Set([given].flat())]
 
 /** Expecting the baseline and checking `same-as-baseline` imply each other. */
-function checksOf({ expect, properties = [], promises = [] }: ChaosOptions): Pick<Setup, "expect" | "properties"> {
+function resolveChecks({
+  expect,
+  properties = [],
+  promises = [],
+}: ChaosOptions): Pick<ChaosSetup, "expect" | "properties"> {
   const named = [...properties, ...promises, ...(expect === "baseline" ? ["same-as-baseline"] : [])]
   const hasBaseline = named.includes("same-as-baseline")
   if (hasBaseline && expect && expect !== "baseline")
@@ -95,27 +99,27 @@ function checksOf({ expect, properties = [], promises = [] }: ChaosOptions): Pic
   }
 }
 
-function faultsOf(options: ChaosOptions, lacksSignals: boolean): Pick<Setup, "kinds" | "requested"> {
+function resolveFaults(options: ChaosOptions, lacksSignals: boolean): Pick<ChaosSetup, "kinds" | "requested"> {
   const { plan, faults = ["default"], skipFaults = [], proxy } = options
   const named = plan?.map(({ kind }) => kind) ?? faults
-  function obstacleTo(kind: FaultKind): string | undefined {
-    if (!plan && kindsIn(skipFaults).includes(kind)) return "is both requested and skipped"
-    if (kind.startsWith("dependency-") && listOf(proxy).length === 0) return "needs the option proxy"
+  function explainInapplicable(kind: FaultKind): string | undefined {
+    if (!plan && resolveFaultKinds(skipFaults).includes(kind)) return "is both requested and skipped"
+    if (kind.startsWith("dependency-") && toList(proxy).length === 0) return "needs the option proxy"
     // A kill in place of a graceful shutdown would blame a correct application.
     const needsSignal = kind === "stop" || kind === "second-instance"
     return lacksSignals && needsSignal ? "needs SIGTERM, which Windows lacks. Leave it out, or use WSL" : undefined
   }
   const requested = named.filter((name) => name !== "default")
   for (const name of requested) {
-    const obstacle = obstacleTo(faultId(name))
+    const obstacle = explainInapplicable(faultId(name))
     if (obstacle) throw optionError(plan ? "plan" : "faults", `the fault ${name} ${obstacle}`)
   }
-  const kinds = kindsIn(named).filter((kind) => !obstacleTo(kind))
+  const kinds = resolveFaultKinds(named).filter((kind) => !explainInapplicable(kind))
   if (!plan && kinds.length === 0) throw optionError("skipFaults", "no fault is left to inject")
-  return { kinds, requested: kindsIn(requested) }
+  return { kinds, requested: resolveFaultKinds(requested) }
 }
 
-function proxyIn(text: string): Setup["proxy"][number] {
+function parseProxy(text: string): ChaosSetup["proxy"][number] {
   const [, listenPort, name, ipv6, port] = /^(?:(\d+):)?(?:(?!\d+:)([\w.-]+)|\[([\da-f:.]+)\]):(\d+)$/i.exec(text) ?? []
   const host = name ?? ipv6
   // The text is not shown, because a database URL may hold a password.
@@ -127,7 +131,7 @@ function proxyIn(text: string): Setup["proxy"][number] {
 }
 
 /** Drops the flags that would make a match depend on the previous one. */
-export function patternIn(option: "processed" | "leading", given: string | RegExp): RegExp {
+export function parsePattern(option: "processed" | "leading", given: string | RegExp): RegExp {
   try {
     return new RegExp(given, typeof given === "string" ? "" : given.flags.replaceAll(/[gy]/g, ""))
   } catch (error) {

@@ -1,28 +1,28 @@
-import type { Entry } from "../core/entries.ts"
-import { type Account, evidenceIn, failureIn } from "../core/evidence.ts"
-import { used } from "../judge/events.ts"
+import type { NumberedTimelineEntry } from "../core/entries.ts"
+import { buildEvidence, buildFailure, type RunDescription } from "../core/evidence.ts"
+import { listUsed } from "../judge/events.ts"
 import { isNumeric } from "../judge/fields.ts"
-import { nameIndexOf } from "../judge/matching.ts"
-import type { Breach } from "../judge/verdict.ts"
-import type { Played } from "../run/play.ts"
+import { buildIdIndex } from "../judge/matching.ts"
+import type { ApplicationViolation } from "../judge/verdict.ts"
+import type { FinishedKafkaRun } from "../run/play.ts"
 import type { ApplicationFailure, FaultRun, RunEvidence } from "../types.ts"
-import { entriesOf } from "./entries.ts"
-import { fixOf } from "./fixes.ts"
+import { buildEntries } from "./entries.ts"
+import { suggestFix } from "./fixes.ts"
 
-const entriesIn = ({ standing, breach, doubt }: Played): readonly Entry[] =>
-  entriesOf(
-    standing,
-    (breach ?? doubt)?.id,
-    breach?.property === "at-least-once" || breach?.property === "same-as-baseline",
+const buildRunEntries = ({ runState, violation, undecided }: FinishedKafkaRun): readonly NumberedTimelineEntry[] =>
+  buildEntries(
+    runState,
+    (violation ?? undecided)?.id,
+    violation?.property === "at-least-once" || violation?.property === "same-as-baseline",
   )
 
 /** Tells whether a line names the affected record. */
-function namerOf({ standing, breach, doubt }: Played): (line: string) => boolean {
-  const id = (breach ?? doubt)?.id
-  const own = [...nameIndexOf(standing.inputs)]
+function createRecordMatcher({ runState, violation, undecided }: FinishedKafkaRun): (line: string) => boolean {
+  const id = (violation ?? undecided)?.id
+  const own = [...buildIdIndex(runState.inputs)]
     .filter(([, inputs]) => inputs.some((one) => one.id === id))
     .map(([text]) => text)
-  const place = standing.inputs.find((input) => input.id === id)?.place
+  const place = runState.inputs.find((input) => input.id === id)?.place
   // Spring logs a record as orders-0@1.
   const names = [id ?? [], own, place ? `${place.partition}@${place.offset}` : []]
     .flat()
@@ -30,16 +30,16 @@ function namerOf({ standing, breach, doubt }: Played): (line: string) => boolean
   return (line) => names.some((name) => line.includes(name) && line.split(/[^\w@-]+/).includes(name))
 }
 
-function accountOf(played: Played): Account {
-  const { standing, breach, doubt, log, brokers } = played
-  const { events } = standing
+function describeRun(result: FinishedKafkaRun): RunDescription {
+  const { runState, violation, undecided, log, brokers } = result
+  const { events } = runState
   return {
     log,
-    breach,
-    entries: entriesIn(played),
-    names: namerOf(played),
-    record: (breach ?? doubt)?.id,
-    isStuck: !breach || /catch|crash/.test(breach.property),
+    violation,
+    entries: buildRunEntries(result),
+    names: createRecordMatcher(result),
+    record: (violation ?? undecided)?.id,
+    isStuck: !violation || /catch|crash/.test(violation.property),
     firstFaultAt: events.fault[0]?.at ?? 0,
     endedAt: events.end[0]?.at ?? 0,
     seconds: Math.max(
@@ -48,20 +48,20 @@ function accountOf(played: Played): Account {
     lanes: [
       ...events.start.map(({ instance }) => instance),
       ...Array.from({ length: brokers }, (_, index) => `broker ${index + 1}`),
-      ...used(events, "calls").filter((name) => name !== "work"),
+      ...listUsed(events, "calls").filter((name) => name !== "work"),
     ],
   }
 }
 
-export const evidenceOf = (played: Played): RunEvidence => evidenceIn(accountOf(played))
+export const buildKafkaEvidence = (result: FinishedKafkaRun): RunEvidence => buildEvidence(describeRun(result))
 
-export const failureOf = (played: Played, breach: Breach): ApplicationFailure =>
-  failureIn(accountOf(played), breach, fixOf(played.standing, breach))
+export const buildKafkaFailure = (result: FinishedKafkaRun, violation: ApplicationViolation): ApplicationFailure =>
+  buildFailure(describeRun(result), violation, suggestFix(result.runState, violation))
 
-export function faultRunOf(played: Played): FaultRun {
-  const { fired, checks, breach, doubt } = played
-  if (breach) return { verdict: "violated", fired, checks, failure: failureOf(played, breach) }
-  return doubt
-    ? { verdict: "undecided", fired, checks, reason: doubt.says, ...evidenceOf(played) }
+export function toFaultRun(result: FinishedKafkaRun): FaultRun {
+  const { fired, checks, violation, undecided } = result
+  if (violation) return { verdict: "violated", fired, checks, failure: buildKafkaFailure(result, violation) }
+  return undecided
+    ? { verdict: "undecided", fired, checks, reason: undecided.message, ...buildKafkaEvidence(result) }
     : { verdict: "passed", fired, checks }
 }

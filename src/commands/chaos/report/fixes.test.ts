@@ -17,9 +17,9 @@ import {
   specOf,
   uses,
 } from "../../../../test/chaos-events.ts"
-import type { Specification } from "../judge/specification.ts"
-import { verdictOf } from "../judge/verdict.ts"
-import { fixOf } from "./fixes.ts"
+import type { RunSpecification } from "../judge/specification.ts"
+import { decideVerdict } from "../judge/verdict.ts"
+import { suggestFix } from "./fixes.ts"
 
 const ab = consumed("a b")
 const kill = fault("kill")
@@ -32,7 +32,7 @@ const plain = specOf({}, whole)
 const baseline = specOf({ expect: "baseline" }, whole)
 const strict = specOf({ properties: ["order", "exactly-once", "clean-rebalance", "commits-catch-up"] })
 
-test.each<[fix: string | undefined, Specification, Step]>([
+test.each<[fix: string | undefined, RunSpecification, Step]>([
   ["Commit an offset only when", plain, [lost, kill]],
   ["Commit an offset only when", baseline, [lost, kill]],
   ["Commit an offset only when", plain, [lost, fault("fail"), crashed]],
@@ -59,7 +59,7 @@ test.each<[fix: string | undefined, Specification, Step]>([
   [undefined, plain, [waiting, outputs("b", "sums-changelog"), committed(1), kill, ended("stalled")]],
 ])("the fix of failure %$ is: %s", (fix, spec, steps) => {
   const run = runOf(spec, steps)
-  const { breach } = verdictOf(run)
-  assert(breach)
-  expect(fixOf(run, breach)).toEqual(fix && expect.stringContaining(fix))
+  const { violation } = decideVerdict(run)
+  assert(violation)
+  expect(suggestFix(run, violation)).toEqual(fix && expect.stringContaining(fix))
 })

@@ -1,11 +1,11 @@
-import { crashesIn, sinks, used } from "../judge/events.ts"
+import { findCrashes, listUsed, sinks } from "../judge/events.ts"
 import { isOvertaken } from "../judge/properties.ts"
-import type { Standing } from "../judge/standing.ts"
-import type { Breach } from "../judge/verdict.ts"
+import type { KafkaRunState } from "../judge/standing.ts"
+import type { ApplicationViolation } from "../judge/verdict.ts"
 import type { ApplicationProperty, FaultKind } from "../types.ts"
 
 /** What a failure looks like. */
-interface Signs {
+interface Symptoms {
   readonly property: ApplicationProperty
   had(...kinds: FaultKind[]): boolean
   readonly startedAtLatest: boolean
@@ -23,15 +23,15 @@ interface Signs {
   readonly isHalfWritten: boolean
 }
 
-function fixOfLoss(signs: Signs): string | undefined {
-  const { property, had, startedAtLatest, hadRefusedCommit, hasCrashed } = signs
+function suggestFixForLoss(symptoms: Symptoms): string | undefined {
+  const { property, had, startedAtLatest, hadRefusedCommit, hasCrashed } = symptoms
   if (had("unclean-election"))
     return "An unclean election loses records, whatever the application does. Keep unclean.leader.election.enable=false."
-  if (signs.isHalfWritten)
+  if (symptoms.isHalfWritten)
     return "A write to a database and a write to Kafka are not atomic. Store the event in an outbox table in the same transaction, or repeat both writes when a record is delivered again."
-  if (signs.isRequest)
+  if (symptoms.isRequest)
     return "Respond only after the record is stored, or Kafka has acknowledged it with acks=all. Respond with an error if that fails."
-  if (startedAtLatest && !signs.hasGroup)
+  if (startedAtLatest && !symptoms.hasGroup)
     return "Use a consumer group, and commit offsets. Without one, each start skips what has arrived meanwhile."
   if (startedAtLatest)
     return "Set auto.offset.reset=earliest. With latest, a consumer that finds no committed offset skips what has arrived meanwhile."
@@ -46,16 +46,16 @@ function fixOfLoss(signs: Signs): string | undefined {
   return hadRefusedCommit ? "Do not drop records when a commit is rejected." : undefined
 }
 
-function fixFor(signs: Signs): string | undefined {
-  const { property, had, isOneShort, hadRefusedCommit, hasInput } = signs
+function suggestFixForSymptoms(symptoms: Symptoms): string | undefined {
+  const { property, had, isOneShort, hadRefusedCommit, hasInput } = symptoms
   if (had("compact") && property === "same-as-baseline")
     return "Compaction keeps only the last record of each key. Write a key's whole state to a changelog, or give each change its own key."
-  if (had("compact") && property === "catches-up" && !signs.hasExited)
+  if (had("compact") && property === "catches-up" && !symptoms.hasExited)
     return "A compacted log has gaps and empty batches. Compare the consumer's position with the end offset instead of counting records, and update the client library."
-  if (property === "at-least-once" || property === "nothing-lost") return fixOfLoss(signs)
+  if (property === "at-least-once" || property === "nothing-lost") return suggestFixForLoss(symptoms)
   if (property === "same-as-baseline")
     return "Keep state in a store that survives a restart, and make updates idempotent or transactional. If a number may be too high after duplicates, pass --allow-overcount. If a field may differ, pass --ignore FIELD."
-  if (property === "catches-up" && signs.hasExited)
+  if (property === "catches-up" && symptoms.hasExited)
     return "Exit with an error code after a fatal error, so that the process is restarted. If your supervisor restarts it in any case, as Kubernetes does, pass --restart always."
   if (property === "order")
     return "Finish a record before you begin the next one with the same key, and use an idempotent producer."
@@ -78,14 +78,14 @@ function fixFor(signs: Signs): string | undefined {
 }
 
 /** The usual fix, if the failure has a known pattern. */
-export function fixOf(run: Standing, { property, id = "" }: Breach): string | undefined {
+export function suggestFix(run: KafkaRunState, { property, id = "" }: ApplicationViolation): string | undefined {
   const { events, spec, inputs, stored, sinksOf, difference } = run
   const input = inputs.find((one) => one.id === id)
   const { partition, offset = -1 } = input?.place ?? {}
   const done = stored.find(({ ids }) => ids.includes(id))?.output.number ?? Number.POSITIVE_INFINITY
   const isLoss =
     (property === "same-as-baseline" && difference?.isLoss) || (property === "catches-up" && isOvertaken(run, id))
-  return fixFor({
+  return suggestFixForSymptoms({
     property: isLoss ? "at-least-once" : property,
     had: (...kinds) => events.fault.some(({ fault }) => kinds.includes(fault.kind)),
     // Some clients also ask for the latest offset to measure their lag.
@@ -103,9 +103,9 @@ export function fixOf(run: Standing, { property, id = "" }: Breach): string | un
     ),
     hadRefusedCommit: events.error.some(({ api }) => api === "OffsetCommit"),
     isOneShort: events.commit.some((one) => one.number > done && one.partition === partition && one.to === offset),
-    hasCrashed: crashesIn(events).length > 0,
+    hasCrashed: findCrashes(events).length > 0,
     hasInput: spec.input.length > 0,
-    hasGroup: used(events, "commits").length > 0,
+    hasGroup: listUsed(events, "commits").length > 0,
     hasExited: events.end[0]?.ending === "exited",
     isRequest: input !== undefined && input.place === undefined,
     isHalfWritten:

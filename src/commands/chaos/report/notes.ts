@@ -1,11 +1,17 @@
 import { formatList } from "../../../support/text.ts"
 import { inputField, type SinkBaseline } from "../judge/baseline.ts"
-import { isTopic, used } from "../judge/events.ts"
-import { isDeadLetter, isJudged, regularSinks, requiredSinks, type Specification } from "../judge/specification.ts"
-import type { Standing } from "../judge/standing.ts"
-import type { Setup } from "../options/setup.ts"
+import { isTopic, listUsed } from "../judge/events.ts"
+import {
+  isCheckedSink,
+  isDeadLetter,
+  type RunSpecification,
+  regularSinks,
+  requiredSinks,
+} from "../judge/specification.ts"
+import type { KafkaRunState } from "../judge/standing.ts"
+import type { ChaosSetup } from "../options/setup.ts"
 
-const someOf = (names: readonly string[]): string =>
+const formatSome = (names: readonly string[]): string =>
   formatList(names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names)
 
 function comparisonNote({ sink, isTraced, fields, lastFields, totals, leftOut }: SinkBaseline): string {
@@ -16,22 +22,22 @@ function comparisonNote({ sink, isTraced, fields, lastFields, totals, leftOut }:
     ...last.map((field) => `each key's last ${field}`),
     ...totals.map((field) => `the highest ${field}`),
   ]
-  const rest = leftOut.length > 0 ? `. Left out, as it can vary or is ignored: ${someOf(leftOut)}` : ""
-  return `Compared in ${sink}: ${someOf(compared) || "the number of outputs"}${rest}`
+  const rest = leftOut.length > 0 ? `. Left out, as it can vary or is ignored: ${formatSome(leftOut)}` : ""
+  return `Compared in ${sink}: ${formatSome(compared) || "the number of outputs"}${rest}`
 }
 
-export function comparisonNotes({ learnt, ignore }: Specification): readonly string[] {
-  if (learnt?.baseline === undefined) return []
-  const leftOut = learnt.baseline.flatMap((one) => one.leftOut)
+export function comparisonNotes({ profile, ignore }: RunSpecification): readonly string[] {
+  if (profile?.baseline === undefined) return []
+  const leftOut = profile.baseline.flatMap((one) => one.leftOut)
   const unused = ignore.filter((name) => !leftOut.some((field) => `${field}.`.startsWith(`${name}.`)))
   return [
-    ...learnt.baseline.map(comparisonNote),
+    ...profile.baseline.map(comparisonNote),
     ...unused.map((name) => `--ignore had no effect: no output has the field ${name}`),
   ]
 }
 
 /** Names the retention settings of the user, because no timer applies them. */
-export function retentionNotes({ set = {}, topics = {} }: Setup): readonly string[] {
+export function retentionNotes({ set = {}, topics = {} }: ChaosSetup): readonly string[] {
   const all = [set, ...Object.values(topics).map((one) => (typeof one === "object" && one.settings) || {})]
   const names = [...new Set(all.flatMap(Object.keys))].filter((name) => /^(log\.)?retention\./.test(name))
   return names.length === 0
@@ -42,14 +48,15 @@ export function retentionNotes({ set = {}, topics = {} }: Setup): readonly strin
 }
 
 /** What a verdict covers, and which option would cover more. `first` is the first run without faults. */
-export function notesOn(
-  first: Standing,
-  spec: Specification,
+export function coverageNotes(
+  first: KafkaRunState,
+  spec: RunSpecification,
   outputs: Readonly<Record<string, number>>,
 ): readonly string[] {
   const { events, stored, inputs } = first
-  const unjudged = used(events, "writes").filter(
-    (topic) => !isJudged(spec, topic) && !used(events, "reads").includes(topic) && !topic.endsWith("-changelog"),
+  const unjudged = listUsed(events, "writes").filter(
+    (topic) =>
+      !isCheckedSink(spec, topic) && !listUsed(events, "reads").includes(topic) && !topic.endsWith("-changelog"),
   )
   const inUse = regularSinks(spec).filter((sink) => first.matches.has(sink))
   const dead = Object.keys(outputs).filter((sink) => outputs[sink] && isDeadLetter(spec, sink))
@@ -70,7 +77,7 @@ export function notesOn(
       `Not checked: ${formatList(unjudged)}, which the application also writes. Add --output to check it`,
     rejected > 0 && `Even without faults, the service did not accept ${rejected} of ${inputs.length} requests`,
     storesElsewhere &&
-      used(events, "calls").length === 0 &&
+      listUsed(events, "calls").length === 0 &&
       "No failure of the application's store was tried. If that is a server, put --proxy before it. Otherwise the application can call QUORATE_WORK_URL",
   ].filter((note) => note !== false)
 }

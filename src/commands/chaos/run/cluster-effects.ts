@@ -1,21 +1,21 @@
 import type { Undo } from "../../../serve/index.ts"
 import { formatList } from "../../../support/text.ts"
 import { compact, compactedTopics } from "./compaction.ts"
-import { delayMs, downMs, type Effect, type Effects, type Strike } from "./effects.ts"
+import { delayMs, downMs, type FaultEffect, type FaultEffects, type KafkaFaultContext } from "./effects.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
-import type { Stage } from "./stage.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 /** Replication stops this long before a crash, so that the broker has writes that its followers lack. */
 const unreplicatedMs = 250
 
-type Harm = "brief" | "stays down" | "loses data"
+type BrokerImpact = "brief" | "stays down" | "loses data"
 
-const brokersOf = ({ cluster }: Stage): readonly number[] => cluster.brokers.map((_, index) => index + 1)
-const allLanes = (stage: Stage): readonly string[] => brokersOf(stage).map((broker) => `broker ${broker}`)
+const brokersOf = ({ cluster }: KafkaRunContext): readonly number[] => cluster.brokers.map((_, index) => index + 1)
+const allLanes = (context: KafkaRunContext): readonly string[] => brokersOf(context).map((broker) => `broker ${broker}`)
 
 /** Keeps faults for some time, or until the run ends, and then undoes just these. `next` begins right before that. */
-async function keep(
-  { clock, journal }: Stage,
+async function keepFaults(
+  { clock, journal }: KafkaRunContext,
   ms: number,
   undos: readonly Undo[],
   next?: () => unknown,
@@ -28,18 +28,18 @@ async function keep(
 }
 
 /** Why no broker fault is possible now. Kafka is built to survive one failure at a time. */
-function unrestIn(stage: Stage): string | undefined {
-  const { faults } = stage.cluster.status()
-  if (stage.cluster.brokers.length === 1) return "it needs more --brokers"
+function explainUnsafeCluster(context: KafkaRunContext): string | undefined {
+  const { faults } = context.cluster.status()
+  if (context.cluster.brokers.length === 1) return "it needs more --brokers"
   return faults.some((command) => command.startsWith("hold")) ? "another fault was holding replication back" : undefined
 }
 
 /** Why the application cannot do without a broker. The topics that it creates itself often have one replica, and can be offline for a moment. */
-function needOf(stage: Strike, broker: number, harm: Harm): string | undefined {
-  const { setup, cluster, fleet } = stage
+function explainBrokerNeeded(context: KafkaFaultContext, broker: number, impact: BrokerImpact): string | undefined {
+  const { setup, cluster, supervisor } = context
   const isVital = (topic: string): boolean =>
-    harm !== "brief" || topic.startsWith("__") || [...setup.input, ...setup.output].includes(topic)
-  const tight = partitionsInUse(stage).filter(
+    impact !== "brief" || topic.startsWith("__") || [...setup.input, ...setup.output].includes(topic)
+  const tight = partitionsInUse(context).filter(
     ({ topic, isr, minInsyncReplicas }) => isVital(topic) && isr.includes(broker) && isr.length <= minInsyncReplicas,
   )
   const topics = [
@@ -51,45 +51,50 @@ function needOf(stage: Strike, broker: number, harm: Harm): string | undefined {
   ]
   if (tight.length > 0)
     return `${tight[0]?.topic} had no replica to spare above min.insync.replicas. ${topics.length > 0 ? `Pass --topic ${topics.join()}` : "Check that setting and --brokers"}`
-  if (harm === "stays down" && broker === 1 && !fleet.knowsAllBrokers)
+  if (impact === "stays down" && broker === 1 && !supervisor.knowsAllBrokers)
     return "the application may know no other broker than the first"
   return cluster.status().brokers[broker] === "up" ? undefined : "the broker was down already"
 }
 
 /** Strikes the broker of the request, or another one that can be spared. */
 const onBroker =
-  (says: string, act: (strike: Strike) => unknown, harm: Harm = "brief"): Effect =>
-  (strike) => {
+  (message: string, act: (faultContext: KafkaFaultContext) => unknown, impact: BrokerImpact = "brief"): FaultEffect =>
+  (faultContext) => {
     const broker =
-      [strike.broker, ...brokersOf(strike)].find((one) => !needOf(strike, one, harm)) ?? strike.cluster.brokers.length
+      [faultContext.broker, ...brokersOf(faultContext)].find(
+        (one) => !explainBrokerNeeded(faultContext, one, impact),
+      ) ?? faultContext.cluster.brokers.length
     return (
-      unrestIn(strike) ??
-      needOf(strike, broker, harm) ?? {
-        says: `broker ${broker} ${says}`,
+      explainUnsafeCluster(faultContext) ??
+      explainBrokerNeeded(faultContext, broker, impact) ?? {
+        message: `broker ${broker} ${message}`,
         lanes: [`broker ${broker}`],
-        act: () => act({ ...strike, broker }),
+        act: () => act({ ...faultContext, broker }),
       }
     )
   }
 
 const onCluster =
-  (says: (strike: Strike) => string, act: (strike: Strike) => unknown): Effect =>
-  (strike) =>
-    unrestIn(strike) ??
-    (partitionsInUse(strike).some(({ topic, isr }) => topic.startsWith("__") && isr.length < 2)
+  (
+    message: (faultContext: KafkaFaultContext) => string,
+    act: (faultContext: KafkaFaultContext) => unknown,
+  ): FaultEffect =>
+  (faultContext) =>
+    explainUnsafeCluster(faultContext) ??
+    (partitionsInUse(faultContext).some(({ topic, isr }) => topic.startsWith("__") && isr.length < 2)
       ? "the internal topics had no follower in sync"
-      : { says: says(strike), lanes: allLanes(strike), act: () => act(strike) })
+      : { message: message(faultContext), lanes: allLanes(faultContext), act: () => act(faultContext) })
 
-const expiring =
-  (kind: string, says: string, ms: number): Effect =>
-  ({ cluster, clock, fleet }) =>
+const expiryEffect =
+  (kind: string, message: string, ms: number): FaultEffect =>
+  ({ cluster, clock, supervisor }) =>
     cluster.expire((one) => one.kind === kind) > 0
-      ? { says, lanes: fleet.living.map(({ name }) => name), act: () => clock.sleep(ms) }
+      ? { message, lanes: supervisor.living.map(({ name }) => name), act: () => clock.sleep(ms) }
       : `no ${kind} was open`
 
-function electAlone(strike: Strike): void {
-  const { cluster, broker } = strike
-  const others = brokersOf(strike).filter((one) => one !== broker && cluster.status().brokers[one] !== "down")
+function electAlone(faultContext: KafkaFaultContext): void {
+  const { cluster, broker } = faultContext
+  const others = brokersOf(faultContext).filter((one) => one !== broker && cluster.status().brokers[one] !== "down")
   const restarts = others.map((one) => cluster.inject("crash", one))
   for (const { topic, index, leader, replicas } of partitionsOf(cluster))
     if (leader === null && replicas.includes(broker)) cluster.electUnclean(topic, index)
@@ -97,16 +102,16 @@ function electAlone(strike: Strike): void {
 }
 
 /** The cluster faults. Each injects faults of the served cluster, and decides how long they last. */
-export const clusterEffects: Effects = {
-  "expire-member": expiring("session", "the consumers' sessions expire", downMs),
-  "expire-transaction": expiring("transaction", "the open transaction times out", 0),
-  "move-leaders": (strike) => {
-    const movable = partitionsOf(strike.cluster).filter(({ isr }) => isr.length > 1)
+export const clusterEffects: FaultEffects = {
+  "expire-member": expiryEffect("session", "the consumers' sessions expire", downMs),
+  "expire-transaction": expiryEffect("transaction", "the open transaction times out", 0),
+  "move-leaders": (faultContext) => {
+    const movable = partitionsOf(faultContext.cluster).filter(({ isr }) => isr.length > 1)
     if (movable.length === 0) return "no partition had a follower in sync"
     return {
-      says: "the partitions get new leaders",
-      lanes: allLanes(strike),
-      act: () => movable.map(({ topic, index }) => strike.cluster.moveLeader(topic, index)),
+      message: "the partitions get new leaders",
+      lanes: allLanes(faultContext),
+      act: () => movable.map(({ topic, index }) => faultContext.cluster.moveLeader(topic, index)),
     }
   },
   "move-coordinators": onCluster(
@@ -114,13 +119,13 @@ export const clusterEffects: Effects = {
     ({ cluster }) => (["groups", "transactions"] as const).map((of) => cluster.moveCoordinator(of)),
   ),
   // Other leaders go on, so that a commit can still cover a write that is about to be lost.
-  "crash-broker": onBroker("crashes before its last writes are replicated, and restarts", (at) =>
-    keep(at, unreplicatedMs, [at.cluster.inject("holdLeader", at.broker)], () =>
-      keep(at, downMs, [at.cluster.inject("crash", at.broker)]),
+  "crash-broker": onBroker("crashes before its last writes are replicated, and restarts", (target) =>
+    keepFaults(target, unreplicatedMs, [target.cluster.inject("holdLeader", target.broker)], () =>
+      keepFaults(target, downMs, [target.cluster.inject("crash", target.broker)]),
     ),
   ),
-  "restart-broker": onBroker("restarts after a controlled shutdown", (at) =>
-    keep(at, downMs, [at.cluster.inject("shutDown", at.broker)]),
+  "restart-broker": onBroker("restarts after a controlled shutdown", (target) =>
+    keepFaults(target, downMs, [target.cluster.inject("shutDown", target.broker)]),
   ),
   "broker-down": onBroker("crashes, and stays down", ({ cluster, broker }) => cluster.crash(broker), "stays down"),
   "lose-disk": onBroker(
@@ -130,32 +135,32 @@ export const clusterEffects: Effects = {
   ),
   "hold-followers": onCluster(
     ({ setup }) => `followers stop replicating for ${setup.outage} s`,
-    (at) =>
-      keep(
-        at,
-        1000 * at.setup.outage,
-        brokersOf(at).map((one) => at.cluster.inject("holdBack", one)),
+    (target) =>
+      keepFaults(
+        target,
+        1000 * target.setup.outage,
+        brokersOf(target).map((one) => target.cluster.inject("holdBack", one)),
       ),
   ),
-  outage: (at) => ({
-    says: `no broker can be reached for ${at.setup.outage} s`,
-    lanes: allLanes(at),
+  outage: (target) => ({
+    message: `no broker can be reached for ${target.setup.outage} s`,
+    lanes: allLanes(target),
     act: () =>
-      keep(
-        at,
-        1000 * at.setup.outage,
-        brokersOf(at).map((one) => at.cluster.inject("cut", one, "clients")),
+      keepFaults(
+        target,
+        1000 * target.setup.outage,
+        brokersOf(target).map((one) => target.cluster.inject("cut", one, "clients")),
       ),
   }),
-  compact: (at) => ({
-    says: `the log cleaner runs on ${formatList(compactedTopics(at))}`,
-    lanes: allLanes(at),
-    attempt: () => compact(at),
+  compact: (target) => ({
+    message: `the log cleaner runs on ${formatList(compactedTopics(target))}`,
+    lanes: allLanes(target),
+    attempt: () => compact(target),
   }),
-  "isolate-broker": onBroker("is partitioned from the controller for a while", (at) =>
-    keep(at, delayMs, [at.cluster.inject("cut", at.broker, "controller")]),
+  "isolate-broker": onBroker("is partitioned from the controller for a while", (target) =>
+    keepFaults(target, delayMs, [target.cluster.inject("cut", target.broker, "controller")]),
   ),
-  "unclean-election": onBroker("falls behind, and becomes leader after the others have crashed", (at) =>
-    keep(at, delayMs, [at.cluster.inject("holdBack", at.broker)], () => electAlone(at)),
+  "unclean-election": onBroker("falls behind, and becomes leader after the others have crashed", (target) =>
+    keepFaults(target, delayMs, [target.cluster.inject("holdBack", target.broker)], () => electAlone(target)),
   ),
 }

@@ -1,24 +1,24 @@
 import type { CaughtRequest, Moment } from "../../../serve/index.ts"
-import { tickSeconds, until } from "../core/scene.ts"
-import { Fleet } from "../instances/fleet.ts"
-import { endingOf, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
-import { type Ending, used } from "../judge/events.ts"
-import { isFed } from "../judge/specification.ts"
-import type { Standing } from "../judge/standing.ts"
-import { compactionSign, dependencyTrigger } from "../plans.ts"
+import { tickSeconds, waitUntil } from "../core/scene.ts"
+import { KafkaSupervisor } from "../instances/fleet.ts"
+import { decideEnd, mayAwaitTimeouts, silentSeconds } from "../judge/ending.ts"
+import { listUsed, type RunEndReason } from "../judge/events.ts"
+import { hasInputSource } from "../judge/specification.ts"
+import type { KafkaRunState } from "../judge/standing.ts"
+import { compactionMarker, dependencyTrigger } from "../plans.ts"
 import type { FaultPlan } from "../types.ts"
 import { compactedTopics } from "./compaction.ts"
-import { feed } from "./feed.ts"
-import { Injector } from "./injector.ts"
+import { produceInputs } from "./feed.ts"
+import { FaultInjector } from "./injector.ts"
 import { runLoad } from "./load.ts"
-import { Members } from "./members.ts"
-import { Pace } from "./pace.ts"
+import { MemberTracker } from "./members.ts"
+import { InputPacer } from "./pace.ts"
 import { partitionsInUse, partitionsOf } from "./partitions.ts"
 import { openProxy } from "./proxy.ts"
-import { Results } from "./results.ts"
-import type { Stage } from "./stage.ts"
+import { ResultsPoller } from "./results.ts"
+import type { KafkaRunContext } from "./stage.ts"
 import { TopicReader } from "./topics.ts"
-import { Traffic } from "./traffic.ts"
+import { TrafficObserver } from "./traffic.ts"
 
 /** A service may open its port before it starts its consumers. */
 const consumerStartMs = 500
@@ -29,43 +29,47 @@ const electionSeconds = 5
 /** Judging takes time in proportion to the records, and the brokers share this thread. So the pause between verdicts grows. */
 const recordsPerPauseSecond = 5000
 
-type Watcher = (standing: Standing, now: number) => void
+type Watcher = (runState: KafkaRunState, now: number) => void
 
-interface Parts {
-  readonly fleet: Fleet
-  readonly injector: Injector
-  readonly members: Members
-  readonly traffic: Traffic
+interface RunComponents {
+  readonly supervisor: KafkaSupervisor
+  readonly injector: FaultInjector
+  readonly members: MemberTracker
+  readonly traffic: TrafficObserver
   readonly topics: TopicReader
-  readonly results: Results | undefined
+  readonly results: ResultsPoller | undefined
 }
 
-async function partsOf(stage: Stage, plan: FaultPlan): Promise<Parts> {
-  const { setup, cluster } = stage
-  let injector: Injector | undefined
+async function createComponents(context: KafkaRunContext, plan: FaultPlan): Promise<RunComponents> {
+  const { setup, cluster } = context
+  let injector: FaultInjector | undefined
   const proxies = []
   for (const [index, target] of setup.proxy.entries())
     proxies.push(
-      await openProxy(stage, target, (exchange) => injector?.seeExchange(dependencyTrigger(index), exchange)),
+      await openProxy(context, target, (exchange) => injector?.seeExchange(dependencyTrigger(index), exchange)),
     )
-  const fleet = new Fleet(stage, proxies, async (instance, id) => injector?.work(instance, id))
-  const topics = new TopicReader(stage)
-  injector = new Injector(stage, fleet, topics, plan)
-  const results = setup.results === undefined ? undefined : new Results(stage, setup.results)
+  const supervisor = new KafkaSupervisor(context, proxies, async (instance, id) => injector?.work(instance, id))
+  const topics = new TopicReader(context)
+  injector = new FaultInjector(context, supervisor, topics, plan)
+  const results = setup.results === undefined ? undefined : new ResultsPoller(context, setup.results)
   return {
-    fleet,
+    supervisor,
     injector,
     results,
-    members: new Members(cluster),
-    traffic: new Traffic(stage),
+    members: new MemberTracker(cluster),
+    traffic: new TrafficObserver(context),
     topics,
   }
 }
 
-function see({ fleet, injector, members, traffic, topics }: Parts, request: CaughtRequest, moment: Moment): void {
-  const instance = members.ownerOf(request) ?? fleet.senderOf(request)
+function observeRequest(
+  { supervisor, injector, members, traffic, topics }: RunComponents,
+  request: CaughtRequest,
+  moment: Moment,
+): void {
+  const instance = members.ownerOf(request) ?? supervisor.senderOf(request)
   if (instance === undefined) return
-  fleet.see(instance, request)
+  supervisor.see(instance, request)
   if (moment !== "received") {
     members.see(instance, request)
     traffic.see(instance, request)
@@ -77,46 +81,49 @@ function see({ fleet, injector, members, traffic, topics }: Parts, request: Caug
 }
 
 /** A consumer that starts at `latest` must have its positions before the first input. */
-async function untilReady(stage: Stage, { fleet, traffic: { fetched } }: Parts): Promise<void> {
-  const { setup, cluster, journal, clock } = stage
+async function waitUntilReady(
+  context: KafkaRunContext,
+  { supervisor, traffic: { fetched } }: RunComponents,
+): Promise<void> {
+  const { setup, cluster, journal, clock } = context
   const fetches = (topics: readonly string[]): readonly boolean[] =>
     partitionsOf(cluster)
       .filter(({ topic }) => topics.includes(topic))
       .map(({ topic, index }) => fetched.has(`${topic}-${index}`))
-  if (setup.input.length > 0) await until(stage, () => fetches(setup.input).some(Boolean))
+  if (setup.input.length > 0) await waitUntil(context, () => fetches(setup.input).some(Boolean))
   else {
-    await until(stage, () => fleet.living.some(({ isAtWork }) => isAtWork))
+    await waitUntil(context, () => supervisor.living.some(({ isAtWork }) => isAtWork))
     await clock.sleep(consumerStartMs)
-    await until(
-      stage,
-      () => fetched.size > 0 || !used(journal.events, "trigger").includes("FindCoordinator"),
+    await waitUntil(
+      context,
+      () => fetched.size > 0 || !listUsed(journal.events, "trigger").includes("FindCoordinator"),
       firstFetchSeconds,
     )
   }
-  await until(
-    stage,
-    () => fetches([...setup.input, ...used(journal.events, "commits")]).every(Boolean),
+  await waitUntil(
+    context,
+    () => fetches([...setup.input, ...listUsed(journal.events, "commits")]).every(Boolean),
     firstFetchSeconds,
   )
 }
 
-async function supply(stage: Stage, parts: Parts): Promise<void> {
-  const { setup, journal } = stage
-  await untilReady(stage, parts)
+async function supplyInputs(context: KafkaRunContext, parts: RunComponents): Promise<void> {
+  const { setup, journal } = context
+  await waitUntilReady(context, parts)
   if (journal.isOver || setup.shouldStop?.()) return
   await parts.results?.begin()
-  const pace = new Pace(stage, parts.injector)
+  const pace = new InputPacer(context, parts.injector)
   const isCutShort = await (setup.load === undefined
-    ? feed(stage, pace, setup.records).then(() => false)
-    : runLoad(stage, pace, setup.load))
-  if (!journal.isOver) journal.add("fed", { isCutShort })
+    ? produceInputs(context, pace, setup.records).then(() => false)
+    : runLoad(context, pace, setup.load))
+  if (!journal.isOver) journal.add("inputEnded", { isCutShort })
 }
 
-async function untilEnding(
-  { setup, journal, clock }: Stage,
-  { injector, members, traffic, topics }: Parts,
+async function waitForEnd(
+  { setup, journal, clock }: KafkaRunContext,
+  { injector, members, traffic, topics }: RunComponents,
   watch: Watcher,
-): Promise<Ending> {
+): Promise<RunEndReason> {
   const { input, output } = journal.events
   for (let judgeAt = 0; !setup.shouldStop?.(); await clock.sleep(1000 * tickSeconds)) {
     injector.tick(tickSeconds)
@@ -124,46 +131,51 @@ async function untilEnding(
     traffic.readCommits()
     topics.read()
     if (journal.now < judgeAt) continue
-    const { now, standing } = journal
-    const ending = endingOf(standing, now)
+    const { now, runState } = journal
+    const ending = decideEnd(runState, now)
     if (ending) return ending
-    watch(standing, now)
-    if (mayAwaitTimeouts(standing, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
+    watch(runState, now)
+    if (mayAwaitTimeouts(runState, now) && members.expireSilent(silentSeconds) > 0) journal.add("expiry", {})
     judgeAt = journal.now + (input.length + output.length) / recordsPerPauseSecond
   }
   return "stopped"
 }
 
-async function finish(stage: Stage, { fleet, results, topics }: Parts, ending: Ending): Promise<void> {
-  const { setup, journal, cluster } = stage
+async function finish(
+  context: KafkaRunContext,
+  { supervisor, results, topics }: RunComponents,
+  ending: RunEndReason,
+): Promise<void> {
+  const { setup, journal, cluster } = context
   journal.add("end", { ending })
   // A graceful shutdown gives the application a last chance to write what it holds.
-  const stop = (): Promise<void> => fleet.close(ending === "drained" || (ending === "caught-up" && !isFed(setup)))
+  const stop = (): Promise<void> =>
+    supervisor.close(ending === "drained" || (ending === "caught-up" && !hasInputSource(setup)))
   await (results?.finish(stop) ?? stop())
-  if (!(await until(stage, () => partitionsInUse(stage).every(({ leader }) => leader), electionSeconds)))
-    journal.add("mishap", {
-      says: "a partition had no leader at the end of a run. Give its topic more replicas with --topic",
+  if (!(await waitUntil(context, () => partitionsInUse(context).every(({ leader }) => leader), electionSeconds)))
+    journal.add("harnessError", {
+      message: "a partition had no leader at the end of a run. Give its topic more replicas with --topic",
     })
   cluster.expire(({ kind }) => kind === "transaction")
   topics.finish()
-  if (compactedTopics(stage).length > 0) journal.use("trigger", compactionSign)
+  if (compactedTopics(context).length > 0) journal.use("trigger", compactionMarker)
 }
 
 /** Runs the application under a plan, and records what happens in the journal. It judges nothing. */
-export async function conduct(stage: Stage, plan: FaultPlan, watch: Watcher): Promise<void> {
-  const { setup, cluster, fail } = stage
-  const parts = await partsOf(stage, plan)
+export async function runApplication(context: KafkaRunContext, plan: FaultPlan, watch: Watcher): Promise<void> {
+  const { setup, cluster, fail } = context
+  const parts = await createComponents(context, plan)
   // Faults must spare the replicas of the internal topics, so these exist from the start.
   for (const of of ["groups", "transactions"] as const) cluster.coordinatorOf(of)
   cluster.watch((request, moment) => {
     try {
-      see(parts, request, moment)
+      observeRequest(parts, request, moment)
     } catch (error) {
       fail(error)
     }
   })
-  if (!isFed(setup)) await parts.results?.begin()
-  await parts.fleet.start()
-  if (isFed(setup)) supply(stage, parts).catch(fail)
-  await finish(stage, parts, await untilEnding(stage, parts, watch))
+  if (!hasInputSource(setup)) await parts.results?.begin()
+  await parts.supervisor.start()
+  if (hasInputSource(setup)) supplyInputs(context, parts).catch(fail)
+  await finish(context, parts, await waitForEnd(context, parts, watch))
 }

@@ -1,26 +1,26 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
-import { until } from "../core/scene.ts"
-import type { Fleet, Instance } from "../instances/fleet.ts"
+import { waitUntil } from "../core/scene.ts"
+import type { ApplicationInstance, KafkaSupervisor } from "../instances/fleet.ts"
 import type { FaultKind } from "../types.ts"
-import type { Exchange } from "./proxy.ts"
-import type { Stage } from "./stage.ts"
+import type { ProxyExchange } from "./proxy.ts"
+import type { KafkaRunContext } from "./stage.ts"
 import type { TopicReader } from "./topics.ts"
 
 /** Where a fault strikes. */
-export interface Strike extends Stage {
-  readonly fleet: Fleet
+export interface KafkaFaultContext extends KafkaRunContext {
+  readonly supervisor: KafkaSupervisor
   readonly topics: TopicReader
-  readonly instance: Instance | undefined
+  readonly instance: ApplicationInstance | undefined
   readonly broker: number
   readonly request?: CaughtRequest | undefined
-  readonly exchange?: Exchange | undefined
+  readonly exchange?: ProxyExchange | undefined
   /** Resolves when a slow step is over. */
   slowness(): Promise<void>
 }
 
 /** A fault that is possible now. */
-export interface Act {
-  readonly says?: string
+export interface PreparedFault {
+  readonly message?: string
   readonly lanes: readonly string[]
   /** Comes first, and returns the cause if the fault has not taken effect after all. */
   attempt?(): Promise<string | undefined>
@@ -29,8 +29,8 @@ export interface Act {
 }
 
 /** A string says why the fault is not possible now. */
-export type Effect = (strike: Strike) => Act | string
-export type Effects = Readonly<Partial<Record<FaultKind, Effect>>>
+export type FaultEffect = (context: KafkaFaultContext) => PreparedFault | string
+export type FaultEffects = Readonly<Partial<Record<FaultKind, FaultEffect>>>
 
 /** How long a delay or a pause lasts: long enough for other requests to overtake it. */
 export const delayMs = 1500
@@ -40,74 +40,83 @@ export const downMs = 1000
 const restartMs = 200
 
 const onInstance =
-  (says: string, act: (strike: Strike, instance: Instance) => unknown): Effect =>
-  (strike) => {
-    const { instance } = strike
+  (message: string, act: (context: KafkaFaultContext, instance: ApplicationInstance) => unknown): FaultEffect =>
+  (context) => {
+    const { instance } = context
     return instance
-      ? { says: `${instance.name} ${says}`, lanes: [instance.name], act: () => act(strike, instance) }
+      ? { message: `${instance.name} ${message}`, lanes: [instance.name], act: () => act(context, instance) }
       : "no instance was running"
   }
 
-const restarting = (how: "kill" | "stop", says: string): Effect =>
-  onInstance(says, async (strike, instance) => {
-    await strike.fleet[how](instance)
-    if (instance.slot === 1) await strike.fleet.start(restartMs)
-    await until(strike, () => !strike.fleet.isStarting)
+const restartEffect = (how: "kill" | "stop", message: string): FaultEffect =>
+  onInstance(message, async (context, instance) => {
+    await context.supervisor[how](instance)
+    if (instance.slot === 1) await context.supervisor.start(restartMs)
+    await waitUntil(context, () => !context.supervisor.isStarting)
   })
 
-const secondInstance: Effect = (strike) => {
-  const { fleet, journal, clock } = strike
-  const [first, other] = fleet.living
-  if (first?.status !== "running" || other || fleet.isStarting) return "the first instance was not running alone"
+const secondInstance: FaultEffect = (context) => {
+  const { supervisor, journal, clock } = context
+  const [first, other] = supervisor.living
+  if (first?.status !== "running" || other || supervisor.isStarting) return "the first instance was not running alone"
   const name = `instance ${journal.events.start.length + 1}`
-  let second: Instance | undefined
+  let second: ApplicationInstance | undefined
   return {
-    says: `${name} joins as a second instance`,
+    message: `${name} joins as a second instance`,
     lanes: [name],
     async attempt() {
-      second = await fleet.start(0, 2)
-      await until(strike, () => second?.isMember || !fleet.isStarting || !fleet.living.includes(first))
+      second = await supervisor.start(0, 2)
+      await waitUntil(context, () => second?.isMember || !supervisor.isStarting || !supervisor.living.includes(first))
       if (second?.isMember) return undefined
-      if (second) await fleet.kill(second)
+      if (second) await supervisor.kill(second)
       return journal.events.exit.some(({ instance, clash }) => instance === name && clash)
         ? "a second instance needs its own port or folder, as in --env PORT={port} or {dir}/{instance}"
         : "a second instance did not join the group"
     },
     async act() {
-      await until(strike, () => !fleet.isStarting)
+      await waitUntil(context, () => !supervisor.isStarting)
       await clock.sleep(downMs)
       if (second?.status !== "running") return
-      journal.add("note", { instance: name, says: `${name} gets a stop signal` })
-      await fleet.stop(second)
+      journal.add("note", { instance: name, message: `${name} gets a stop signal` })
+      await supervisor.stop(second)
     },
   }
 }
 
 const onRequest =
-  (says: string, ms?: number): Effect =>
+  (message: string, ms?: number): FaultEffect =>
   ({ request, broker, clock }) =>
     request
       ? {
-          says,
+          message,
           lanes: [`broker ${broker}`],
           act: ms ? () => Promise.all([request.delay(ms), clock.sleep(ms)]) : request.lose,
         }
       : "its request did not come"
 
 const onExchange =
-  (says: (strike: Strike) => string, act: (exchange: Exchange, strike: Strike) => unknown): Effect =>
-  (strike) => {
-    const { exchange } = strike
+  (
+    message: (context: KafkaFaultContext) => string,
+    act: (exchange: ProxyExchange, context: KafkaFaultContext) => unknown,
+  ): FaultEffect =>
+  (context) => {
+    const { exchange } = context
     return exchange
-      ? { says: `the ${exchange.lane} ${says(strike)}`, lanes: [exchange.lane], act: () => act(exchange, strike) }
+      ? {
+          message: `the ${exchange.lane} ${message(context)}`,
+          lanes: [exchange.lane],
+          act: () => act(exchange, context),
+        }
       : "no request to a dependency came"
   }
 
 /** The faults of instances and of their connections. Those of single records are in `injector.ts`. */
-export const applicationEffects: Effects = {
-  kill: restarting("kill", "is killed"),
-  stop: restarting("stop", "gets a stop signal"),
-  pause: onInstance("is paused, and its sessions expire", ({ fleet }, instance) => fleet.pause(instance, delayMs)),
+export const applicationEffects: FaultEffects = {
+  kill: restartEffect("kill", "is killed"),
+  stop: restartEffect("stop", "gets a stop signal"),
+  pause: onInstance("is paused, and its sessions expire", ({ supervisor }, instance) =>
+    supervisor.pause(instance, delayMs),
+  ),
   "second-instance": secondInstance,
   "lose-request": onRequest("the connection closes before the broker gets it"),
   "lose-answer": onRequest("the broker handles it, and the response is lost"),

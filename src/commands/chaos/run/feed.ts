@@ -1,22 +1,22 @@
-import { contentText } from "../judge/differences.ts"
-import { namesOf } from "../judge/fields.ts"
-import { fixedInputs, type GivenRecord, generatedAt, type PlacedRecord } from "./inputs.ts"
-import type { Pace } from "./pace.ts"
+import { formatContent } from "../judge/differences.ts"
+import { findIdCandidates } from "../judge/fields.ts"
+import { fixedInputs, type GivenRecord, generateInput, type PlacedRecord } from "./inputs.ts"
+import type { InputPacer } from "./pace.ts"
 import { partitionsOf, unlessLeaderless } from "./partitions.ts"
-import type { Stage } from "./stage.ts"
-import { contentOf } from "./topics.ts"
+import type { KafkaRunContext } from "./stage.ts"
+import { decodeContent } from "./topics.ts"
 
-async function write({ cluster, journal }: Stage, { id, topic, ...record }: PlacedRecord): Promise<void> {
-  const key = contentOf(record.key)
-  const headers = Object.entries(record.headers ?? {}).map(([name, data]) => [name, contentOf(data)] as const)
-  const content = { key, value: contentOf(record.value), headers }
+async function write({ cluster, journal }: KafkaRunContext, { id, topic, ...record }: PlacedRecord): Promise<void> {
+  const key = decodeContent(record.key)
+  const headers = Object.entries(record.headers ?? {}).map(([name, data]) => [name, decodeContent(data)] as const)
+  const content = { key, value: decodeContent(record.value), headers }
   // A mere number would not tell the user which record is meant.
   const input = {
     id,
     topic,
     key,
-    names: namesOf(content),
-    ...(/^record \d+$/.test(id) && { says: contentText(content) }),
+    names: findIdCandidates(content),
+    ...(/^record \d+$/.test(id) && { message: formatContent(content) }),
   }
   journal.add("input", { ...input, outcome: "offered" })
   const offset = await cluster.produce(topic, record, Number.POSITIVE_INFINITY)
@@ -30,17 +30,21 @@ async function write({ cluster, journal }: Stage, { id, topic, ...record }: Plac
 }
 
 /** Writes the given records to the input topics, or else generated ones. */
-export async function feed(stage: Stage, pace: Pace, given: readonly GivenRecord[] | undefined): Promise<void> {
-  const { setup, journal, cluster } = stage
+export async function produceInputs(
+  context: KafkaRunContext,
+  pace: InputPacer,
+  given: readonly GivenRecord[] | undefined,
+): Promise<void> {
+  const { setup, journal, cluster } = context
   const partitions = partitionsOf(cluster)
-  const widths = (topic: string): number => partitions.filter((one) => one.topic === topic).length
-  const fixed = fixedInputs(setup, widths, given)
+  const partitionCount = (topic: string): number => partitions.filter((one) => one.topic === topic).length
+  const fixed = fixedInputs(setup, partitionCount, given)
   if (fixed === undefined)
     for (let index = 0; (await pace.hasTurn(index)) && !journal.isOver; index += 1)
-      await write(stage, generatedAt(setup, widths, index))
+      await write(context, generateInput(setup, partitionCount, index))
   else
     for (const [index, record] of fixed.entries()) {
-      await pace.turnOf(index, fixed.length)
-      if (!journal.isOver) await write(stage, record)
+      await pace.waitForTurn(index, fixed.length)
+      if (!journal.isOver) await write(context, record)
     }
 }

@@ -1,13 +1,13 @@
 import type { CaughtRequest, MessageFields, Moment } from "../../../serve/index.ts"
-import { until } from "../core/scene.ts"
-import type { Fleet, Instance } from "../instances/fleet.ts"
-import { isFed, isJudged } from "../judge/specification.ts"
-import { isOfRecord } from "../plans.ts"
+import { waitUntil } from "../core/scene.ts"
+import type { ApplicationInstance, KafkaSupervisor } from "../instances/fleet.ts"
+import { hasInputSource, isCheckedSink } from "../judge/specification.ts"
+import { isRecordFault } from "../plans.ts"
 import type { FaultKind, FaultPlan, PlannedFault } from "../types.ts"
 import { clusterEffects } from "./cluster-effects.ts"
-import { type Act, applicationEffects, type Strike } from "./effects.ts"
-import type { Exchange } from "./proxy.ts"
-import type { Stage } from "./stage.ts"
+import { applicationEffects, type KafkaFaultContext, type PreparedFault } from "./effects.ts"
+import type { ProxyExchange } from "./proxy.ts"
+import type { KafkaRunContext } from "./stage.ts"
 import type { TopicReader } from "./topics.ts"
 
 /** How long a fault waits for its trigger: longer than the usual intervals of heartbeats and automatic commits. */
@@ -20,12 +20,12 @@ const afterHandling: readonly FaultKind[] = ["lose-answer", "delay-answer", "kil
 
 const effects = { ...applicationEffects, ...clusterEffects }
 
-type Occasion = Partial<Pick<Strike, "instance" | "request" | "exchange">>
+type TriggerSource = Partial<Pick<KafkaFaultContext, "instance" | "request" | "exchange">>
 
 /** Carries out the faults of a plan, one after the other. A fault can still be active when the next one comes. */
-export class Injector {
-  readonly #stage: Stage
-  readonly #fleet: Fleet
+export class FaultInjector {
+  readonly #context: KafkaRunContext
+  readonly #supervisor: KafkaSupervisor
   readonly #topics: TopicReader
   readonly #plan: FaultPlan
   readonly #victims = new Map<string, FaultKind>()
@@ -36,21 +36,21 @@ export class Injector {
   #waited = 0
   #callsWork = false
 
-  constructor(stage: Stage, fleet: Fleet, topics: TopicReader, plan: FaultPlan) {
-    this.#stage = stage
-    this.#fleet = fleet
+  constructor(context: KafkaRunContext, supervisor: KafkaSupervisor, topics: TopicReader, plan: FaultPlan) {
+    this.#context = context
+    this.#supervisor = supervisor
     this.#topics = topics
     this.#plan = plan
-    const { journal, setup } = stage
+    const { journal, setup } = context
     const finished = new Set<string>()
     journal.on("report", ({ what }) => {
-      if (what === "acknowledged" && !isFed(setup)) this.#reach("record")
+      if (what === "acknowledged" && !hasInputSource(setup)) this.#reach("record")
     })
     journal.on("output", ({ sink, key, value }) => {
       const record = `${key} ${value}`
       if (finished.has(record)) return
       finished.add(record)
-      if (isFed(setup) && isJudged(setup, sink)) this.#reach("record")
+      if (hasInputSource(setup) && isCheckedSink(setup, sink)) this.#reach("record")
     })
   }
 
@@ -66,28 +66,35 @@ export class Injector {
 
   /** A fault whose request does not come strikes without it, if it can. */
   tick(seconds: number): void {
-    const { journal, setup } = this.#stage
-    const isIdle = this.#fleet.isStarting || (isFed(setup) && journal.events.input.length === 0)
+    const { journal, setup } = this.#context
+    const isIdle = this.#supervisor.isStarting || (hasInputSource(setup) && journal.events.input.length === 0)
     if (journal.events.up.length > 0 || journal.events.exit.length > 0)
       this.#waited += isIdle ? seconds / idleSlowdown : seconds
-    const limit = triggerSeconds + (this.#next && isOfRecord(this.#next.kind) ? (setup.learnt?.longestGap ?? 0) : 0)
-    if (this.#waited > limit || (this.#fleet.living.length === 0 && !this.#fleet.isStarting && this.#underWay === 0))
-      this.#strike({})
-    if (this.#begun === this.#plan.length && this.#underWay === 0 && journal.events.calm.length === 0)
-      journal.add("calm", {})
+    const limit = triggerSeconds + (this.#next && isRecordFault(this.#next.kind) ? (setup.profile?.longestGap ?? 0) : 0)
+    if (
+      this.#waited > limit ||
+      (this.#supervisor.living.length === 0 && !this.#supervisor.isStarting && this.#underWay === 0)
+    )
+      this.#inject({})
+    if (this.#begun === this.#plan.length && this.#underWay === 0 && journal.events.faultsEnded.length === 0)
+      journal.add("faultsEnded", {})
   }
 
-  seeRequest(instance: Instance, request: CaughtRequest, moment: Moment): void {
+  seeRequest(instance: ApplicationInstance, request: CaughtRequest, moment: Moment): void {
     const next = this.#next
     if (next === undefined || moment !== (afterHandling.includes(next.kind) ? "done" : "received")) return
-    if (request.api === "Produce" && !this.#callsWork && isOfRecord(next.kind)) this.#atWrite(next, instance, request)
+    if (request.api === "Produce" && !this.#callsWork && isRecordFault(next.kind))
+      this.#atWrite(next, instance, request)
     else this.#reach(request.api, { instance, request })
   }
 
   /** The migrations and the connection pool of a starting instance would use up every trigger. */
-  seeExchange(trigger: string, exchange: Exchange): void {
-    const { journal, setup } = this.#stage
-    if (this.#fleet.living.every(({ isAtWork }) => !isAtWork) || (isFed(setup) && journal.events.input.length === 0))
+  seeExchange(trigger: string, exchange: ProxyExchange): void {
+    const { journal, setup } = this.#context
+    if (
+      this.#supervisor.living.every(({ isAtWork }) => !isAtWork) ||
+      (hasInputSource(setup) && journal.events.input.length === 0)
+    )
       return
     journal.use("trigger", trigger)
     // Right after a broken connection, another such fault would hit only the new login.
@@ -100,13 +107,13 @@ export class Injector {
   }
 
   /** The application works on a record. A slow one is slow each time. */
-  async work({ name: instance }: Instance, id: string): Promise<void> {
-    const { journal } = this.#stage
+  async work({ name: instance }: ApplicationInstance, id: string): Promise<void> {
+    const { journal } = this.#context
     if (journal.isOver) return
     const next = this.#next
     this.#callsWork = true
     journal.use("calls", "work")
-    if (next && isOfRecord(next.kind) && !this.#victims.has(id) && this.#isDue(next)) {
+    if (next && isRecordFault(next.kind) && !this.#victims.has(id) && this.#isDue(next)) {
       this.#victims.set(id, next.kind)
       this.#fire(next, { lanes: [instance], act: () => next.kind === "slow" && this.#slowness() })
     }
@@ -120,21 +127,21 @@ export class Injector {
 
   /** The next fault. Undefined until it is known whether the previous one has taken effect. */
   get #next(): PlannedFault | undefined {
-    return this.#stage.journal.isOver || this.#attempts > 0 ? undefined : this.#plan[this.#begun]
+    return this.#context.journal.isOver || this.#attempts > 0 ? undefined : this.#plan[this.#begun]
   }
 
-  #reach(at: string, occasion: Occasion = {}): void {
+  #reach(at: string, occasion: TriggerSource = {}): void {
     const next = this.#next
-    if (next?.at === at && !isOfRecord(next.kind) && this.#isDue(next)) this.#strike(occasion)
+    if (next?.at === at && !isRecordFault(next.kind) && this.#isDue(next)) this.#inject(occasion)
   }
 
   /** In an application that never calls `work`, a record is slow or fails where it is written. */
-  #atWrite(next: PlannedFault, { name }: Instance, request: CaughtRequest): void {
+  #atWrite(next: PlannedFault, { name }: ApplicationInstance, request: CaughtRequest): void {
     const [topic] = (request.body.topicData as MessageFields[]).map(request.topicName)
     if (topic === undefined || next.kind === "poison" || !this.#isDue(next)) return
     const isSlow = next.kind === "slow"
     this.#fire(next, {
-      says: `a write by ${name} to ${topic} ${isSlow ? `takes ${this.#stage.setup.slow} s` : "fails with a non-retriable error"}`,
+      message: `a write by ${name} to ${topic} ${isSlow ? `takes ${this.#context.setup.slow} s` : "fails with a non-retriable error"}`,
       lanes: [`broker ${request.broker}`],
       act: () => {
         if (!isSlow) return request.fail("MESSAGE_TOO_LARGE")
@@ -148,8 +155,8 @@ export class Injector {
   /** If a kill comes next, a slow step waits for it. Otherwise the step could end before the next automatic commit. */
   async #slowness(): Promise<void> {
     const next = this.#next
-    await this.#stage.clock.sleep(1000 * this.#stage.setup.slow)
-    if (next?.kind === "kill") await until(this.#stage, () => this.#next !== next, triggerSeconds)
+    await this.#context.clock.sleep(1000 * this.#context.setup.slow)
+    if (next?.kind === "kill") await waitUntil(this.#context, () => this.#next !== next, triggerSeconds)
   }
 
   #isDue({ count }: PlannedFault): boolean {
@@ -163,16 +170,16 @@ export class Injector {
     this.#begun += 1
   }
 
-  #strike({ instance: sender, request, exchange }: Occasion): void {
+  #inject({ instance: sender, request, exchange }: TriggerSource): void {
     const fault = this.#next
-    const fleet = this.#fleet
+    const supervisor = this.#supervisor
     const topics = this.#topics
     if (fault === undefined) return
-    const instance = [sender, ...fleet.living].find((one) => one?.status === "running" && one.isUp)
-    const broker = request?.broker ?? 1 + (fault.count % this.#stage.cluster.brokers.length)
-    const strike = {
-      ...this.#stage,
-      fleet,
+    const instance = [sender, ...supervisor.living].find((one) => one?.status === "running" && one.isUp)
+    const broker = request?.broker ?? 1 + (fault.count % this.#context.cluster.brokers.length)
+    const faultContext = {
+      ...this.#context,
+      supervisor,
       topics,
       instance,
       request,
@@ -180,34 +187,34 @@ export class Injector {
       broker,
       slowness: () => this.#slowness(),
     }
-    const effect = effects[fault.kind]?.(strike) ?? "no record was being processed"
+    const effect = effects[fault.kind]?.(faultContext) ?? "no record was being processed"
     if (typeof effect !== "string")
       this.#fire(
         fault,
         request && !effect.attempt
           ? {
               ...effect,
-              says: `${sender?.name} ${request.response ? "has sent" : "sends"} ${request.api}: ${effect.says}`,
+              message: `${sender?.name} ${request.response ? "has sent" : "sends"} ${request.api}: ${effect.message}`,
             }
           : effect,
       )
     // It may become possible when an earlier fault is over.
     else if (this.#underWay === 0) {
       this.#advance()
-      this.#stage.journal.add("skip", { fault, cause: effect })
+      this.#context.journal.add("skip", { fault, cause: effect })
     }
   }
 
-  #fire(fault: PlannedFault, act: Act): void {
+  #fire(fault: PlannedFault, act: PreparedFault): void {
     this.#advance()
     this.#underWay += 1
     void this.#carryOut(fault, act)
-      .catch(this.#stage.fail)
+      .catch(this.#context.fail)
       .finally(() => this.#underWay--)
   }
 
-  async #carryOut(fault: PlannedFault, { says, lanes, attempt, act }: Act): Promise<void> {
-    const { journal } = this.#stage
+  async #carryOut(fault: PlannedFault, { message, lanes, attempt, act }: PreparedFault): Promise<void> {
+    const { journal } = this.#context
     if (attempt) {
       this.#attempts += 1
       const cause = await attempt()
@@ -217,7 +224,7 @@ export class Injector {
         return
       }
     }
-    const of = journal.add("fault", { fault, says, lanes })
+    const of = journal.add("fault", { fault, message, lanes })
     await act?.()
     journal.add("recovery", { of })
   }

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { groupBy } from "../../../support/collections.ts"
 import { partitionOfKey } from "../../../wire/kafka/partitioner.ts"
-import { setupOf } from "../options/setup.ts"
+import { createSetup } from "../options/setup.ts"
 import type { ChaosOptions } from "../types.ts"
-import { fixedInputs, type GivenRecord, generatedAt } from "./inputs.ts"
+import { fixedInputs, type GivenRecord, generateInput } from "./inputs.ts"
 
 const three = () => 3
 const twoTopics = { input: ["orders", "payments"] }
-const setupWith = (options: ChaosOptions) => setupOf(["app"], { input: "orders", output: "out", ...options })
+const setupWith = (options: ChaosOptions) => createSetup(["app"], { input: "orders", output: "out", ...options })
 const fixed = (options: ChaosOptions, given?: GivenRecord[], interleaving = 0) =>
   fixedInputs({ ...setupWith(options), interleaving }, three, given) ?? []
 const keyed = (...keys: GivenRecord["key"][]) => keys.map((key) => ({ key, value: "" }))
@@ -17,7 +17,7 @@ test.each<[ChaosOptions, number, object]>([
   [twoTopics, 8, { id: "payment-3", key: "order-3", partition: 1, topic: "payments" }],
   [{ properties: ["order"] }, 8, { id: "order-9", key: "key-1", partition: 1 }],
 ])("with %j, generated input %i is %j", (options, position, expected) => {
-  expect(generatedAt(setupWith(options), three, position)).toMatchObject(expected)
+  expect(generateInput(setupWith(options), three, position)).toMatchObject(expected)
 })
 
 test("only a unique text key is an id, and a key stays in its partition", () => {

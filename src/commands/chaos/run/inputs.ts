@@ -2,54 +2,58 @@ import { cached, groupBy } from "../../../support/collections.ts"
 import { partitionOfKey } from "../../../wire/kafka/partitioner.ts"
 import { isBinary } from "../judge/fields.ts"
 import type { InputRecord } from "../types.ts"
-import type { RunSetup } from "./stage.ts"
-import { contentOf } from "./topics.ts"
+import type { KafkaRunSetup } from "./stage.ts"
+import { decodeContent } from "./topics.ts"
 
 export type GivenRecord = InputRecord<string | Uint8Array | null> & { readonly partition?: number }
 export type PlacedRecord = GivenRecord & { readonly id: string; readonly topic: string; readonly partition: number }
 
 /** The number of partitions of a topic. */
-type Widths = (topic: string) => number
+type PartitionCount = (topic: string) => number
 
 /** Two records of one partition follow each other, so that a consumer gets several in one poll. */
-export const burst = 6
+export const burstSize = 6
 /** The number of inputs for each topic, when every run needs the same inputs. */
 const fixedCount = 60
 /** The property `order` compares records with the same key, so its inputs share a few keys. */
 const orderKeyCount = 3
 
 /** The topics take turns by bursts, and get the same keys, so that their records can be joined. */
-export function generatedAt(
-  { input, properties, idsAfter = 0 }: RunSetup,
-  widths: Widths,
+export function generateInput(
+  { input, properties, idsAfter = 0 }: KafkaRunSetup,
+  partitionCount: PartitionCount,
   position: number,
 ): PlacedRecord {
-  const turn = Math.floor(position / burst)
+  const turn = Math.floor(position / burstSize)
   const topic = input[turn % input.length] ?? ""
-  const index = burst * Math.floor(turn / input.length) + (position % burst)
+  const index = burstSize * Math.floor(turn / input.length) + (position % burstSize)
   const idIn = (name = ""): string => `${name.replaceAll(".", "-").replace(/(?<=[^s])s$/, "")}-${idsAfter + index + 1}`
   const id = idIn(topic)
   const pair = Math.floor(index / 2)
   const repeatsKeys = properties.includes("order")
   const lane = repeatsKeys ? pair % orderKeyCount : pair
   const key = repeatsKeys ? `key-${lane}` : idIn(input[0])
-  return { id, topic, key, partition: lane % widths(topic), value: JSON.stringify({ id, number: index + 1 }) }
+  return { id, topic, key, partition: lane % partitionCount(topic), value: JSON.stringify({ id, number: index + 1 }) }
 }
 
 /** The id is the key, if that is text and unique. */
-function placed(records: readonly GivenRecord[], { input }: RunSetup, widths: Widths): readonly PlacedRecord[] {
-  const byKey = groupBy(records, ({ id, key }) => id ?? contentOf(key))
+function placeRecords(
+  records: readonly GivenRecord[],
+  { input }: KafkaRunSetup,
+  partitionCount: PartitionCount,
+): readonly PlacedRecord[] {
+  const byKey = groupBy(records, ({ id, key }) => id ?? decodeContent(key))
   const lanes = new Map<string | number, number>()
   return records.map((record, index) => {
-    const key = contentOf(record.key)
+    const key = decodeContent(record.key)
     const topic = record.topic ?? input[0] ?? ""
     const id = record.id ?? (key && !isBinary(key) && byKey.get(key)?.length === 1 ? key : `record ${index + 1}`)
     // A join may repartition one side, and then expects the other where Kafka's producer would put it.
     const lane =
       input.length > 1 && record.key !== null
-        ? partitionOfKey(Buffer.from(record.key), widths(topic))
+        ? partitionOfKey(Buffer.from(record.key), partitionCount(topic))
         : cached(lanes, key ?? index, () => Math.floor(index / 2))
-    return { ...record, id, topic, partition: (record.partition ?? lane) % widths(topic) }
+    return { ...record, id, topic, partition: (record.partition ?? lane) % partitionCount(topic) }
   })
 }
 
@@ -57,9 +61,9 @@ function placed(records: readonly GivenRecord[], { input }: RunSetup, widths: Wi
  * Faults change the order in which partitions are read. The runs without faults do so too, so that the baseline leaves out what
  * depends on it. Given records keep the order of their topics, because a table must be filled before a stream is joined with it.
  */
-function interleaved(
+function interleave(
   records: readonly PlacedRecord[],
-  { interleaving = 0, input }: RunSetup,
+  { interleaving = 0, input }: KafkaRunSetup,
   keepsTopics: boolean,
 ): readonly PlacedRecord[] {
   if (interleaving === 0) return records
@@ -78,14 +82,14 @@ function interleaved(
 
 /** The inputs of a run, or undefined if they are generated for as long as faults continue. */
 export function fixedInputs(
-  setup: RunSetup,
-  widths: Widths,
+  setup: KafkaRunSetup,
+  partitionCount: PartitionCount,
   given: readonly GivenRecord[] | undefined,
 ): readonly PlacedRecord[] | undefined {
-  if (given) return interleaved(placed(given, setup, widths), setup, true)
+  if (given) return interleave(placeRecords(given, setup, partitionCount), setup, true)
   if (setup.expect !== "baseline") return undefined
-  return interleaved(
-    Array.from({ length: fixedCount * setup.input.length }, (_, at) => generatedAt(setup, widths, at)),
+  return interleave(
+    Array.from({ length: fixedCount * setup.input.length }, (_, at) => generateInput(setup, partitionCount, at)),
     setup,
     false,
   )

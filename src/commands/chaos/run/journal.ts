@@ -1,18 +1,18 @@
-import { Recorder } from "../core/recorder.ts"
-import { type EventData, type EventKind, noEvents } from "../judge/events.ts"
-import { type Ledger, ledgerOf } from "../judge/ledger.ts"
-import type { Specification } from "../judge/specification.ts"
-import { type Standing, standingOf } from "../judge/standing.ts"
+import { EventRecorder } from "../core/recorder.ts"
+import { type KafkaEventData, type KafkaEventKind, noEvents } from "../judge/events.ts"
+import { buildLedger, type RecordLedger } from "../judge/ledger.ts"
+import type { RunSpecification } from "../judge/specification.ts"
+import { computeRunState, type KafkaRunState } from "../judge/standing.ts"
 
-const ofLedger: readonly EventKind[] = ["input", "output", "removal", "cleaned", "report", "work"]
+const ledgerEventKinds: readonly KafkaEventKind[] = ["input", "output", "removal", "cleaned", "report", "work"]
 
 /** The events of a run on Kafka, and what follows from them. */
-export class Journal extends Recorder<EventData> {
-  readonly #spec: Specification
-  #ledger: Ledger | undefined
-  #standing: Standing | undefined
+export class KafkaRunJournal extends EventRecorder<KafkaEventData> {
+  readonly #spec: RunSpecification
+  #ledger: RecordLedger | undefined
+  #runState: KafkaRunState | undefined
 
-  constructor(spec: Specification) {
+  constructor(spec: RunSpecification) {
     super(noEvents(), "Pass fewer --records")
     this.#spec = spec
   }
@@ -21,20 +21,20 @@ export class Journal extends Recorder<EventData> {
     return this.events.end.length > 0
   }
 
-  get standing(): Standing {
-    this.#ledger ??= ledgerOf(this.events, this.#spec)
-    this.#standing ??= standingOf(this.events, this.#spec, this.#ledger)
-    return this.#standing
+  get runState(): KafkaRunState {
+    this.#ledger ??= buildLedger(this.events, this.#spec)
+    this.#runState ??= computeRunState(this.events, this.#spec, this.#ledger)
+    return this.#runState
   }
 
-  override add<Kind extends EventKind>(kind: Kind, data: EventData[Kind]): number {
-    this.#standing = undefined
-    if (ofLedger.includes(kind)) this.#ledger = undefined
+  override add<Kind extends KafkaEventKind>(kind: Kind, data: KafkaEventData[Kind]): number {
+    this.#runState = undefined
+    if (ledgerEventKinds.includes(kind)) this.#ledger = undefined
     return super.add(kind, data)
   }
 
   /** Records only the first use. */
-  use(how: EventData["use"]["how"], name: string): void {
+  use(how: KafkaEventData["use"]["how"], name: string): void {
     if (!this.events.use.some((one) => one.how === how && one.name === name)) this.add("use", { how, name })
   }
 }

@@ -2,13 +2,13 @@ import { type ServedCluster, startCluster } from "../../../serve/index.ts"
 import { groupBy } from "../../../support/collections.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import { runShell } from "../core/shell.ts"
-import { feed } from "./feed.ts"
+import { produceInputs } from "./feed.ts"
 import { inputsMax, openHttpFront } from "./http-front.ts"
 import type { GivenRecord } from "./inputs.ts"
-import type { Pace } from "./pace.ts"
+import type { InputPacer } from "./pace.ts"
 import { partitionsOf } from "./partitions.ts"
-import type { Stage } from "./stage.ts"
-import { bytesOf } from "./topics.ts"
+import type { KafkaRunContext } from "./stage.ts"
+import { decodeBase64 } from "./topics.ts"
 
 /** Faults hold the command's requests back, so it then gets this multiple of its time limit. */
 const faultSlowdown = 10
@@ -28,9 +28,9 @@ function capture(cluster: ServedCluster): () => readonly GivenRecord[] {
         records.push({
           topic,
           partition,
-          key: bytesOf(key),
-          value: bytesOf(value),
-          headers: Object.fromEntries(headers.map(([name, data]) => [name, bytesOf(data)])),
+          key: decodeBase64(key),
+          value: decodeBase64(value),
+          headers: Object.fromEntries(headers.map(([name, data]) => [name, decodeBase64(data)])),
         })
       }
     }
@@ -46,26 +46,26 @@ function capture(cluster: ServedCluster): () => readonly GivenRecord[] {
  * Runs the user's `--load` command. It is not under test, so it produces to a cluster of its own, without faults. Its records are
  * then fed like those of a file. Returns whether it gave up early, as it may when a fault makes a request fail.
  */
-export async function runLoad(stage: Stage, pace: Pace, command: string): Promise<boolean> {
-  const { setup, journal, cluster, defer } = stage
+export async function runLoad(context: KafkaRunContext, pace: InputPacer, command: string): Promise<boolean> {
+  const { setup, journal, cluster, defer } = context
   const topics = Object.fromEntries(
     [...groupBy(partitionsOf(cluster), ({ topic }) => topic)].map(([topic, { length }]) => [topic, length]),
   )
   const own = await startCluster({ brokers: 1, kafka: setup.kafka, topics })
   defer(own.stop)
   const captured = capture(own)
-  const places = { brokers: own.brokers, port: await openHttpFront(stage, pace) }
-  const error = await runShell(stage, "--load", command, {
-    places,
-    ...(journal.events.calm.length === 0 && { seconds: faultSlowdown * setup.startTimeout }),
+  const placeholders = { brokers: own.brokers, port: await openHttpFront(context, pace) }
+  const error = await runShell(context, "--load", command, {
+    placeholders,
+    ...(journal.events.faultsEnded.length === 0 && { seconds: faultSlowdown * setup.startTimeout }),
   })
   if (journal.isOver || setup.shouldStop?.()) return true
   const hasSentRequests = journal.events.input.length > 0
-  if (error && !(hasSentRequests && journal.events.fault.length > 0)) journal.add("mishap", { says: error })
+  if (error && !(hasSentRequests && journal.events.fault.length > 0)) journal.add("harnessError", { message: error })
   const records = captured()
   const stray = records.find(({ topic = "" }) => !setup.input.includes(topic))
   if (stray) throw new QuorateError("USAGE", `--load wrote to ${stray.topic}. Name that topic with --input`)
   if (records.length > inputsMax) throw new QuorateError("USAGE", `--load: expected at most ${inputsMax} records`)
-  await feed(stage, pace, error ? [] : records)
+  await produceInputs(context, pace, error ? [] : records)
   return error !== undefined
 }

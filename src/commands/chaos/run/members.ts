@@ -1,25 +1,26 @@
 import type { CaughtRequest, RunningTimeout, ServedCluster } from "../../../serve/index.ts"
-import type { Instance } from "../instances/fleet.ts"
+import type { ApplicationInstance } from "../instances/fleet.ts"
 
 /** The member ids, or the transactional id, that a timeout is waiting for. */
 const awaitedBy = ({ id, memberIds = [id] }: RunningTimeout): readonly string[] => memberIds
 
 /** Knows the instance behind each member id and transactional id, so that nobody has to wait for their timeouts. */
-export class Members {
-  readonly #owners = new Map<string, { readonly instance: Instance; readonly heard: number }>()
+export class MemberTracker {
+  readonly #owners = new Map<string, { readonly instance: ApplicationInstance; readonly heard: number }>()
   readonly #cluster: ServedCluster
 
   constructor(cluster: ServedCluster) {
     this.#cluster = cluster
   }
 
-  ownerOf({ body }: CaughtRequest): Instance | undefined {
+  ownerOf({ body }: CaughtRequest): ApplicationInstance | undefined {
     return this.#owners.get(`${body.memberId}`)?.instance
   }
 
-  see(instance: Instance, { api, body, response }: CaughtRequest): void {
+  see(instance: ApplicationInstance, { api, body, response }: CaughtRequest): void {
     // The response that tells a new member its id may never arrive.
-    const newcomers = api === "JoinGroup" && !body.memberId && !response ? this.#strangersIn(`${body.groupId}`) : []
+    const newcomers =
+      api === "JoinGroup" && !body.memberId && !response ? this.#findUnknownMembers(`${body.groupId}`) : []
     for (const id of [body.memberId, response?.memberId, body.transactionalId, ...newcomers])
       if (id) this.#owners.set(`${id}`, { instance, heard: performance.now() })
   }
@@ -42,7 +43,7 @@ export class Members {
   }
 
   /** The members of a group, and the ids reserved for new ones, that no request has named yet. */
-  #strangersIn(group: string): readonly string[] {
+  #findUnknownMembers(group: string): readonly string[] {
     const cluster = this.#cluster
     const members = cluster.status().groups[group]?.members?.map(({ memberId }) => memberId) ?? []
     const reserved = cluster.timeouts().flatMap(({ id, memberIds = [] }) => (id === group ? memberIds : []))

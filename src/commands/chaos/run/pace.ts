@@ -1,8 +1,8 @@
-import { until } from "../core/scene.ts"
+import { waitUntil } from "../core/scene.ts"
 import { recordsMin } from "../judge/ending.ts"
-import type { Injector } from "./injector.ts"
-import { burst } from "./inputs.ts"
-import type { Stage } from "./stage.ts"
+import type { FaultInjector } from "./injector.ts"
+import { burstSize } from "./inputs.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 /** The pause between bursts of inputs, so that they reach the application in separate polls. */
 const burstMs = 200
@@ -14,25 +14,25 @@ const extraInputSeconds = 0.3
 const shareOfFaults = 0.85
 
 /** Times the inputs, so that records are under way during each fault. */
-export class Pace {
-  readonly #stage: Stage
-  readonly #injector: Injector
-  #calmAt: number | undefined
+export class InputPacer {
+  readonly #context: KafkaRunContext
+  readonly #injector: FaultInjector
+  #faultsEndedAt: number | undefined
 
-  constructor(stage: Stage, injector: Injector) {
-    this.#stage = stage
+  constructor(context: KafkaRunContext, injector: FaultInjector) {
+    this.#context = context
     this.#injector = injector
   }
 
   /** Waits until it is the turn of one of `total` inputs. Each fault gets a share, and more if it waits for work. */
-  async turnOf(index: number, total: number): Promise<void> {
-    const { clock, journal } = this.#stage
-    if (index > 0 && index % Math.max(burst, Math.ceil(total / burstsMax)) === 0) await clock.sleep(burstMs)
+  async waitForTurn(index: number, total: number): Promise<void> {
+    const { clock, journal } = this.#context
+    if (index > 0 && index % Math.max(burstSize, Math.ceil(total / burstsMax)) === 0) await clock.sleep(burstMs)
     const since = journal.now
-    await until(
-      this.#stage,
+    await waitUntil(
+      this.#context,
       () =>
-        journal.events.calm.length > 0 ||
+        journal.events.faultsEnded.length > 0 ||
         journal.isOver ||
         index < Math.max(1, Math.floor(shareOfFaults * total * this.#injector.shareBegun)) ||
         (index < total - 1 && this.#injector.awaitsWork && journal.now > since + extraInputSeconds),
@@ -41,23 +41,23 @@ export class Pace {
 
   /** Waits for the turn of a generated input. False after the last, which is one burst for each topic after the faults. */
   async hasTurn(index: number): Promise<boolean> {
-    const { clock, journal, setup } = this.#stage
-    const round = burst * setup.input.length
-    if (this.#calmAt !== undefined && index === this.#calmAt + round) return false
-    if (index === 0 || index % burst > 0) return true
+    const { clock, journal, setup } = this.#context
+    const round = burstSize * setup.input.length
+    if (this.#faultsEndedAt !== undefined && index === this.#faultsEndedAt + round) return false
+    if (index === 0 || index % burstSize > 0) return true
     await clock.sleep(burstMs)
-    const isCalm = (): boolean => journal.events.calm.length > 0
+    const haveFaultsEnded = (): boolean => journal.events.faultsEnded.length > 0
     // A slow application gets no more inputs while many wait.
-    await until(
-      this.#stage,
-      () => isCalm() || journal.isOver || journal.standing.missing.length < recordsMin * setup.input.length,
+    await waitUntil(
+      this.#context,
+      () => haveFaultsEnded() || journal.isOver || journal.runState.missing.length < recordsMin * setup.input.length,
     )
     if (
-      isCalm() &&
+      haveFaultsEnded() &&
       index % round === 0 &&
       index >= Math.max(recordsMin * setup.input.length, (setup.inputsMin ?? 0) - round)
     )
-      this.#calmAt ??= index
+      this.#faultsEndedAt ??= index
     return true
   }
 }

@@ -1,7 +1,7 @@
 import type { PartitionStatus, ServedCluster } from "../../../serve/index.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { used } from "../judge/events.ts"
-import type { Stage } from "./stage.ts"
+import { listUsed } from "../judge/events.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 type Partition = PartitionStatus & { readonly topic: string; readonly index: number }
 
@@ -23,7 +23,7 @@ export function unlessLeaderless<T>(read: () => readonly T[]): readonly T[] {
 }
 
 /** The partitions that the application depends on, with the internal ones. */
-export function partitionsInUse({ cluster, setup, journal: { events } }: Stage): readonly Partition[] {
-  const topics = [...setup.input, ...setup.output, ...used(events, "reads"), ...used(events, "writes")]
+export function partitionsInUse({ cluster, setup, journal: { events } }: KafkaRunContext): readonly Partition[] {
+  const topics = [...setup.input, ...setup.output, ...listUsed(events, "reads"), ...listUsed(events, "writes")]
   return partitionsOf(cluster, true).filter(({ topic }) => topics.includes(topic) || topic.startsWith("__"))
 }

@@ -1,16 +1,16 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { describeFileError } from "../../../support/file.ts"
 import type { Address } from "../../../wire/dial.ts"
-import type { Listener } from "../../../wire/listen.ts"
+import type { TcpListener } from "../../../wire/listen.ts"
 import type { RelayConnection, RelayInterceptor, RelaySide } from "../../../wire/relay.ts"
 import { startRelay } from "../../../wire/relay.ts"
-import { addressText } from "../../../wire/url.ts"
+import { formatAddress } from "../../../wire/url.ts"
 import { freePort } from "../core/ports.ts"
-import type { Setup } from "../options/setup.ts"
-import type { Stage } from "./stage.ts"
+import type { ChaosSetup } from "../options/setup.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 /** Bytes on their way to a dependency, or back. The proxy knows no protocol: a request is what follows a response. */
-export interface Exchange {
+export interface ProxyExchange {
   /** Such as `dependency 127.0.0.1:5432`. */
   readonly lane: string
   readonly isResponse: boolean
@@ -21,15 +21,15 @@ export interface Exchange {
   refuse(until: Promise<unknown>): Promise<void>
 }
 
-type Watcher = (exchange: Exchange) => void
+type Watcher = (exchange: ProxyExchange) => void
 
 /** Opens a TCP proxy to a database or another service, and returns its address. */
 export async function openProxy(
-  { journal, log, defer }: Stage,
-  target: Setup["proxy"][number],
+  { journal, log, defer }: KafkaRunContext,
+  target: ChaosSetup["proxy"][number],
   watch: Watcher,
 ): Promise<Address> {
-  const lane = `dependency ${addressText(target)}`
+  const lane = `dependency ${formatAddress(target)}`
   const port = target.listenPort ?? (await freePort(defer))
   function intercept(connection: RelayConnection): RelayInterceptor {
     journal.use("calls", lane)
@@ -53,7 +53,7 @@ export async function openProxy(
     }
   }
   const onError = (error: Error): void => log.print(lane, `error: ${describeFileError(error)}`)
-  const open = (): Promise<Listener> =>
+  const open = (): Promise<TcpListener> =>
     startRelay({ target, port, intercept, onError }).catch((error) => {
       throw new QuorateError("USAGE", `--proxy: cannot listen on port ${port}: ${describeFileError(error)}`)
     })

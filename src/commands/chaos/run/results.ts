@@ -1,24 +1,24 @@
-import { until } from "../core/scene.ts"
+import { waitUntil } from "../core/scene.ts"
 import { runShell } from "../core/shell.ts"
 import { sinks } from "../judge/events.ts"
 import { mentions } from "../options/placeholders.ts"
-import type { Stage } from "./stage.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 const rowsMax = 100_000
 /** The pause between queries in seconds. It grows with the duration of a query, so that polling does not starve the application. */
 const pollPause = { first: 0.3, min: 0.5, max: 3, perQuerySecond: 6 }
 
 /** Turns the rows that `--results` prints into outputs. Rows that were there before the first input do not count. */
-export class Results {
-  readonly #stage: Stage
+export class ResultsPoller {
+  readonly #context: KafkaRunContext
   readonly #command: string
   /** By slot, which tells equal rows apart. */
   #rows: ReadonlyMap<string, string> = new Map()
   #before: ReadonlyMap<string, string> | undefined
   #polling: Promise<void> | undefined
 
-  constructor(stage: Stage, command: string) {
-    this.#stage = stage
+  constructor(context: KafkaRunContext, command: string) {
+    this.#context = context
     this.#command = command
   }
 
@@ -26,26 +26,26 @@ export class Results {
   async begin(): Promise<void> {
     await this.#read()
     this.#before ??= new Map()
-    this.#polling = this.#poll().catch(this.#stage.fail)
+    this.#polling = this.#poll().catch(this.#context.fail)
   }
 
   /** Reads the final rows. A query may need the running service, or a file that only a stopped one unlocks. */
   async finish(stopApplication: () => Promise<void>): Promise<void> {
-    const { journal, setup } = this.#stage
+    const { journal, setup } = this.#context
     await this.#polling
     if (this.#before === undefined || setup.shouldStop?.()) return stopApplication()
     const early = await this.#read()
     await stopApplication()
     const isSettled = mentions(this.#command, "port") || (!early && journal.events.end[0]?.ending === "caught-up")
     const late = isSettled ? early : await this.#read(this.#rows.size)
-    if (early && late) journal.add("mishap", { says: late })
+    if (early && late) journal.add("harnessError", { message: late })
   }
 
   async #poll(): Promise<void> {
-    const { journal, setup } = this.#stage
+    const { journal, setup } = this.#context
     let pause = pollPause.first
     while (true) {
-      const isOver = await until(this.#stage, () => journal.isOver, pause)
+      const isOver = await waitUntil(this.#context, () => journal.isOver, pause)
       if (isOver || setup.shouldStop?.()) return
       const start = journal.now
       await this.#read()
@@ -55,10 +55,10 @@ export class Results {
 
   /** Returns why it failed. A result with fewer than `rowsMin` rows comes from asking a service that has stopped. */
   async #read(rowsMin = 0): Promise<string | undefined> {
-    const { journal } = this.#stage
+    const { journal } = this.#context
     const rows = new Map<string, string>()
     const counts = new Map<string, number>()
-    const error = await runShell(this.#stage, "--results", this.#command, {
+    const error = await runShell(this.#context, "--results", this.#command, {
       onLine(line) {
         if (line.trim() === "" || rows.size > rowsMax) return
         counts.set(line, (counts.get(line) ?? 0) + 1)

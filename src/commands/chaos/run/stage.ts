@@ -1,11 +1,11 @@
 import type { ServedCluster } from "../../../serve/index.ts"
-import type { Scene } from "../core/scene.ts"
-import type { Specification } from "../judge/specification.ts"
-import type { Setup } from "../options/setup.ts"
-import type { Journal } from "./journal.ts"
+import type { ChaosRunContext } from "../core/scene.ts"
+import type { RunSpecification } from "../judge/specification.ts"
+import type { ChaosSetup } from "../options/setup.ts"
+import type { KafkaRunJournal } from "./journal.ts"
 
 /** The options, and what the search has chosen for one run. */
-export interface RunSetup extends Setup, Pick<Specification, "learnt" | "waits"> {
+export interface KafkaRunSetup extends ChaosSetup, Pick<RunSpecification, "profile" | "waits"> {
   /** The seconds for which a start keeps a processor busy. */
   readonly startCost?: number | undefined
   /** Generated ids count on from here, if the application remembers those of earlier runs. */
@@ -17,8 +17,8 @@ export interface RunSetup extends Setup, Pick<Specification, "learnt" | "waits">
 }
 
 /** What the parts of a run on Kafka work with. */
-export interface Stage extends Scene {
-  readonly setup: RunSetup
+export interface KafkaRunContext extends ChaosRunContext {
+  readonly setup: KafkaRunSetup
   readonly cluster: ServedCluster
-  readonly journal: Journal
+  readonly journal: KafkaRunJournal
 }

@@ -1,27 +1,27 @@
 import { isUtf8 } from "node:buffer"
 import type { StoredRecord } from "../../../serve/index.ts"
 import { cached } from "../../../support/collections.ts"
-import { type Content, used } from "../judge/events.ts"
+import { listUsed, type RecordContent } from "../judge/events.ts"
 import { unlessLeaderless } from "./partitions.ts"
-import type { Stage } from "./stage.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 /** Text as it is, and other data with one character for each byte. */
-export function contentOf(data: string | Uint8Array | null): string | null {
+export function decodeContent(data: string | Uint8Array | null): string | null {
   if (data === null) return null
   const bytes = Buffer.from(data)
   return bytes.toString(isUtf8(bytes) && !bytes.includes(0) ? "utf8" : "latin1")
 }
 
-export const bytesOf = (base64: string | null): Buffer | null =>
+export const decodeBase64 = (base64: string | null): Buffer | null =>
   base64 === null ? null : Buffer.from(base64, "base64")
 
-const decoded = (
+const decodeRecord = (
   { key, value, headers }: StoredRecord,
   decode: (bytes: Buffer | null) => string | null,
-): Required<Content> => ({
-  key: decode(bytesOf(key)),
-  value: decode(bytesOf(value)),
-  headers: headers.map(([name, data]) => [name, decode(bytesOf(data))]),
+): Required<RecordContent> => ({
+  key: decode(decodeBase64(key)),
+  value: decode(decodeBase64(value)),
+  headers: headers.map(([name, data]) => [name, decode(decodeBase64(data))]),
 })
 
 /** After an unclean election, an offset can hold another record. */
@@ -29,20 +29,20 @@ const slotOf = ({ partition, offset, timestamp }: StoredRecord): string => `${pa
 
 /** Records what a `read_committed` consumer sees in the topics that the application writes. */
 export class TopicReader {
-  readonly #stage: Stage
+  readonly #context: KafkaRunContext
   readonly #ends = new Map<string, number[]>()
   /** The topics and slots of the records that compaction has removed. */
   readonly #compacted = new Set<string>()
 
-  constructor(stage: Stage) {
-    this.#stage = stage
+  constructor(context: KafkaRunContext) {
+    this.#context = context
   }
 
   /** `by` has just written, through `broker`. */
   read(by?: string, broker?: number): void {
     for (const topic of this.#topics) {
       const from = cached(this.#ends, topic, () => [])
-      for (const record of unlessLeaderless(() => this.#stage.cluster.records(topic, { from, encoding: "base64" }))) {
+      for (const record of unlessLeaderless(() => this.#context.cluster.records(topic, { from, encoding: "base64" }))) {
         from[record.partition] = record.offset + 1
         this.#add(topic, record, by, broker)
       }
@@ -51,7 +51,7 @@ export class TopicReader {
 
   /** Compacts a topic, and returns the records that this has removed. */
   compact(topic: string): readonly StoredRecord[] {
-    const { cluster } = this.#stage
+    const { cluster } = this.#context
     const before = cluster.records(topic)
     cluster.compact(topic)
     const left = new Set(cluster.records(topic).map(slotOf))
@@ -62,7 +62,7 @@ export class TopicReader {
 
   /** Reads everything again, because records can vanish. One that compaction or DeleteRecords has removed still counts. */
   finish(): void {
-    const { journal, cluster } = this.#stage
+    const { journal, cluster } = this.#context
     const stored = new Map(
       this.#topics.flatMap((topic) =>
         unlessLeaderless(() => cluster.records(topic, { encoding: "base64" })).map(
@@ -80,20 +80,20 @@ export class TopicReader {
 
   /** An input that the application writes back to its topic, to retry it, counts as well. */
   get #topics(): readonly string[] {
-    const { setup, journal } = this.#stage
-    return [...new Set([...setup.output, ...used(journal.events, "writes")])]
+    const { setup, journal } = this.#context
+    return [...new Set([...setup.output, ...listUsed(journal.events, "writes")])]
   }
 
   #add(sink: string, record: StoredRecord, by?: string, broker?: number): void {
-    const { setup, journal } = this.#stage
+    const { setup, journal } = this.#context
     const match = setup.output.includes(sink) ? setup.match : undefined
     journal.add("output", {
-      ...decoded(record, contentOf),
+      ...decodeRecord(record, decodeContent),
       sink,
       by,
       slot: slotOf(record),
       place: { partition: `${sink}-${record.partition}`, offset: record.offset, broker },
-      claims: match && `${match({ ...record, ...decoded(record, (bytes) => bytes?.toString() ?? null) })}`,
+      claims: match && `${match({ ...record, ...decodeRecord(record, (bytes) => bytes?.toString() ?? null) })}`,
     })
   }
 }

@@ -1,35 +1,35 @@
 import type { CaughtRequest } from "../../../serve/index.ts"
 import { cached, groupBy } from "../../../support/collections.ts"
 import { isMap } from "../../../support/text.ts"
-import type { Struct } from "../../../wire/kafka/codec.ts"
+import type { MessageStruct } from "../../../wire/kafka/codec.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
 import type { StructOf } from "../../../wire/kafka/fields.ts"
-import type { Answers, Api, apis, Sparse } from "../../../wire/kafka/messages.ts"
+import type { Api, apis, KafkaResponses, Sparse } from "../../../wire/kafka/messages.ts"
 import { readBatches } from "../../../wire/kafka/records.ts"
-import type { Instance } from "../instances/fleet.ts"
+import type { ApplicationInstance } from "../instances/fleet.ts"
 import { unlessLeaderless } from "./partitions.ts"
-import type { Stage } from "./stage.ts"
+import type { KafkaRunContext } from "./stage.ts"
 
 type RequestOf<A extends Api> = StructOf<(typeof apis)[A]["request"]>
-type AnswerOf<A extends Api> = Sparse<Answers[A]>
+type ResponseOf<A extends Api> = Sparse<KafkaResponses[A]>
 
 /** Records what the requests of the application show: what it reads, writes and commits, and which errors it gets. */
-export class Traffic {
+export class TrafficObserver {
   /** The partitions that were asked for. */
   readonly fetched = new Set<string>()
   /** For each topic, the groups that consume it, each with the last instance that has used it. */
-  readonly #groups = new Map<string, Map<string, Instance>>()
+  readonly #groups = new Map<string, Map<string, ApplicationInstance>>()
   readonly #committed = new Map<string, number>()
-  readonly #stage: Stage
+  readonly #context: KafkaRunContext
 
-  constructor(stage: Stage) {
-    this.#stage = stage
+  constructor(context: KafkaRunContext) {
+    this.#context = context
   }
 
   /** Takes a request that the broker has handled. */
-  see(instance: Instance, request: CaughtRequest): void {
+  see(instance: ApplicationInstance, request: CaughtRequest): void {
     const { api, broker, body, response, topicName } = request
-    const { journal } = this.#stage
+    const { journal } = this.#context
     journal.use("trigger", api)
     if (/Offset(Fetch|Commit)$/.test(api)) this.#seeGroups(instance, request)
     if (api === "Fetch") this.#seeFetch(instance, request)
@@ -39,16 +39,16 @@ export class Traffic {
     if (api === "OffsetCommit" || api === "EndTxn") this.readCommits()
     if (api === "ListOffsets") this.#seeOffsets(instance, request)
     if (api === "Metadata")
-      for (const { name, errorCode } of (response as AnswerOf<"Metadata">).topics ?? [])
+      for (const { name, errorCode } of (response as ResponseOf<"Metadata">).topics ?? [])
         if (name && errorCode) journal.use("lacks", name)
-    const error = errorIn(response)
+    const error = findError(response)
     if (error !== undefined && error !== "MEMBER_ID_REQUIRED" && api !== "ApiVersions")
       journal.add("error", { instance: instance.name, broker, api, error })
   }
 
   /** With several groups, the slowest one counts. */
   readCommits(): void {
-    const { cluster, journal } = this.#stage
+    const { cluster, journal } = this.#context
     for (const [topic, groups] of this.#groups) {
       const all = [...groups].flatMap(([group, { name }]) =>
         unlessLeaderless(() => Object.entries(cluster.committedOffsets(group))).map(([partition, to]) => ({
@@ -67,22 +67,22 @@ export class Traffic {
     }
   }
 
-  #seeGroups(instance: Instance, { body, topicName }: CaughtRequest): void {
-    for (const { groupId, topics } of [body, ...((body.groups ?? []) as Struct[])])
-      for (const topic of ((topics ?? []) as Struct[]).map(topicName)) {
-        const groups = cached(this.#groups, topic, () => new Map<string, Instance>())
+  #seeGroups(instance: ApplicationInstance, { body, topicName }: CaughtRequest): void {
+    for (const { groupId, topics } of [body, ...((body.groups ?? []) as MessageStruct[])])
+      for (const topic of ((topics ?? []) as MessageStruct[]).map(topicName)) {
+        const groups = cached(this.#groups, topic, () => new Map<string, ApplicationInstance>())
         // With a random group id, each instance leaves a group behind.
         if (!groups.has(`${groupId}`))
           for (const [group, { status }] of groups) if (status === "ended") groups.delete(group)
         groups.set(`${groupId}`, instance)
-        this.#stage.journal.use("commits", topic)
+        this.#context.journal.use("commits", topic)
       }
   }
 
-  #seeFetch({ name: instance }: Instance, { body, broker, response, topicName }: CaughtRequest): void {
-    const { journal, setup } = this.#stage
+  #seeFetch({ name: instance }: ApplicationInstance, { body, broker, response, topicName }: CaughtRequest): void {
+    const { journal, setup } = this.#context
     const { topics } = body as RequestOf<"Fetch">
-    const answer = response as AnswerOf<"Fetch"> | undefined
+    const fetchResponse = response as ResponseOf<"Fetch"> | undefined
     for (const [row, asked] of topics.entries()) {
       const topic = topicName(asked)
       journal.use("reads", topic)
@@ -90,7 +90,9 @@ export class Traffic {
         const partition = `${topic}-${index}`
         this.fetched.add(partition)
         if (!setup.input.includes(topic)) continue
-        const last = readBatches(answer?.responses?.[row]?.partitions?.[column]?.records ?? null).at(-1)?.lastOffset
+        const last = readBatches(fetchResponse?.responses?.[row]?.partitions?.[column]?.records ?? null).at(
+          -1,
+        )?.lastOffset
         // An empty fetch matters only as the first one, which shows where the instance begins.
         if (
           last !== undefined ||
@@ -101,13 +103,13 @@ export class Traffic {
     }
   }
 
-  #seeOffsets({ name: instance }: Instance, { body, broker, response }: CaughtRequest): void {
+  #seeOffsets({ name: instance }: ApplicationInstance, { body, broker, response }: CaughtRequest): void {
     for (const [row, topic] of (body as RequestOf<"ListOffsets">).topics.entries())
       for (const [column, { partitionIndex, timestamp }] of topic.partitions.entries()) {
         const partition = `${topic.name}-${partitionIndex}`
-        const to = (response as AnswerOf<"ListOffsets">).topics?.[row]?.partitions?.[column]?.offset ?? 0
+        const to = (response as ResponseOf<"ListOffsets">).topics?.[row]?.partitions?.[column]?.offset ?? 0
         if (timestamp === -1)
-          this.#stage.journal.add("latest", {
+          this.#context.journal.add("latest", {
             instance,
             broker,
             partition,
@@ -119,8 +121,8 @@ export class Traffic {
 }
 
 /** The first error at any depth of a response. */
-function errorIn(part: unknown): string | undefined {
+function findError(part: unknown): string | undefined {
   if (!isMap(part)) return undefined
   const own = part.errorCode ?? part.partitionErrorCode
-  return own ? errorName(Number(own)) : Object.values(part).filter(Array.isArray).flat().map(errorIn).find(Boolean)
+  return own ? errorName(Number(own)) : Object.values(part).filter(Array.isArray).flat().map(findError).find(Boolean)
 }

@@ -1,17 +1,17 @@
 import { randomInt } from "node:crypto"
 import { availableParallelism, cpus } from "node:os"
-import { untestable } from "../core/evidence.ts"
+import { newUntestableError } from "../core/evidence.ts"
 import { hasPassed } from "../core/outcome.ts"
-import type { Player } from "../core/player.ts"
-import type { Calibration as CalibrationOf } from "../core/search.ts"
-import { baselineOf, isBlind } from "../judge/baseline.ts"
-import { obstacleIn, unusedIn } from "../judge/obstacles.ts"
-import { isFed, namedSinks } from "../judge/specification.ts"
-import { learntFrom } from "../judge/standing.ts"
+import type { PlanRunner } from "../core/player.ts"
+import type { ChaosCalibration as CalibrationOf } from "../core/search.ts"
+import { cannotDetectLoss, learnBaseline } from "../judge/baseline.ts"
+import { explainUntestable, findUnusedOption } from "../judge/obstacles.ts"
+import { hasInputSource, namedSinks } from "../judge/specification.ts"
+import { learnProfile } from "../judge/standing.ts"
 import { mentions } from "../options/placeholders.ts"
-import { evidenceOf } from "../report/evidence.ts"
-import type { Played } from "../run/play.ts"
-import type { RunSetup } from "../run/stage.ts"
+import { buildKafkaEvidence } from "../report/evidence.ts"
+import type { FinishedKafkaRun } from "../run/play.ts"
+import type { KafkaRunSetup } from "../run/stage.ts"
 
 /** Runs mostly wait, so two always fit. The brokers of all runs share one thread, so there is a cap. */
 const parallelRuns = { min: 2, max: 8 }
@@ -20,84 +20,92 @@ const startSecondsPerCore = 8
 /** The timeout is at least this multiple of the longest output gap, so that a slow application does not look stalled. */
 const gapsPerTimeout = 4
 
-type Calibration = CalibrationOf<RunSetup, Played>
+type Calibration = CalibrationOf<KafkaRunSetup, FinishedKafkaRun>
 
 /** The processor time that the whole machine has used. Node cannot tell that of a child's children. */
 const busySeconds = (): number => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
 
 /** A start that only waits costs little. */
-const startCostOf = ({ standing: { events } }: Played, busy: number): number =>
+const estimateStartCost = ({ runState: { events } }: FinishedKafkaRun, busy: number): number =>
   Math.min(busy || Number.POSITIVE_INFINITY, (events.up[0]?.at ?? 0) - (events.start[0]?.at ?? 0))
 
 /** Throws if the application has done nothing, which is a matter of the options. */
-export function checkTestable(played: Played): void {
-  const obstacle = obstacleIn(played.standing)
-  if (obstacle !== undefined) throw untestable(obstacle, evidenceOf(played))
+export function checkTestable(result: FinishedKafkaRun): void {
+  const obstacle = explainUntestable(result.runState)
+  if (obstacle !== undefined) throw newUntestableError(obstacle, buildKafkaEvidence(result))
 }
 
-const doubted = (played: Played, says: string): Played => ({
-  ...played,
-  breach: undefined,
-  doubt: { cause: "mishap", says },
+const markUndecided = (result: FinishedKafkaRun, message: string): FinishedKafkaRun => ({
+  ...result,
+  violation: undefined,
+  undecided: { cause: "harnessError", message },
 })
 
-function examined(first: Played): Played {
+function examineFirstRun(first: FinishedKafkaRun): FinishedKafkaRun {
   checkTestable(first)
-  const unused = first.doubt?.cause !== "stopped" && unusedIn(first.standing)
-  if (unused) return doubted(first, unused)
-  return first.breach?.property === "only-what-was-sent" && isFed(first.standing.spec)
-    ? doubted(
+  const unused = first.undecided?.cause !== "stopped" && findUnusedOption(first.runState)
+  if (unused) return markUndecided(first, unused)
+  return first.violation?.property === "only-what-was-sent" && hasInputSource(first.runState.spec)
+    ? markUndecided(
         first,
-        `without any fault, ${first.breach.says}. If the application writes such records on purpose, pass --expect baseline`,
+        `without any fault, ${first.violation.message}. If the application writes such records on purpose, pass --expect baseline`,
       )
     : first
 }
 
-const withFreshIds = (setup: RunSetup): RunSetup | undefined =>
+const withFreshIds = (setup: KafkaRunSetup): KafkaRunSetup | undefined =>
   setup.records || setup.load || setup.input.length === 0 || setup.expect === "baseline" || setup.idsAfter
     ? undefined
     : { ...setup, parallel: 1, idsAfter: 1000 * randomInt(1000, 1_000_000) }
 
 /** An application that consumes everything and does nothing may remember the ids of an earlier check. */
-async function firstRun(setup: RunSetup, player: Player<RunSetup, Played>): Promise<readonly [RunSetup, Played]> {
-  player.tell("a first run without faults")
-  const first = await player.play(setup, { plan: [] })
-  const { events, history } = first.standing
+async function runFirst(
+  setup: KafkaRunSetup,
+  runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
+): Promise<readonly [KafkaRunSetup, FinishedKafkaRun]> {
+  runner.reportProgress("a first run without faults")
+  const first = await runner.runPlan(setup, { plan: [] })
+  const { events, history } = first.runState
   const fresh =
     events.end[0]?.ending === "drained" && history.length === 0 && namedSinks(setup).length > 0 && withFreshIds(setup)
-  const second = fresh && (await player.play(fresh, { plan: [] }))
-  return fresh && second && second.standing.history.length > 0 ? [fresh, examined(second)] : [setup, examined(first)]
+  const second = fresh && (await runner.runPlan(fresh, { plan: [] }))
+  return fresh && second && second.runState.history.length > 0
+    ? [fresh, examineFirstRun(second)]
+    : [setup, examineFirstRun(first)]
 }
 
 /** One run would reset or read the rows of another. */
-function sharesState({ beforeRun, results, proxy, env, parallel }: RunSetup): boolean {
+function sharesState({ beforeRun, results, proxy, env, parallel }: KafkaRunSetup): boolean {
   const commands = [beforeRun, results].filter((command) => command !== undefined)
   const isOwn = (text: string): boolean => mentions(text, "run", "dir") || /QUORATE_(RUN|DIR)/.test(text)
   if (commands.length > 0) return !commands.every(isOwn)
   return proxy.length > 0 && parallel === undefined && !Object.values(env).some(isOwn)
 }
 
-const lanesFor = (startCost: number): number =>
+const chooseParallelism = (startCost: number): number =>
   Math.min(
     parallelRuns.max,
     Math.max(parallelRuns.min, Math.round((startSecondsPerCore * availableParallelism()) / startCost)),
   )
 
 /** More runs without faults: two side by side, or one alone. A baseline needs two in any case. */
-async function furtherRuns(setup: RunSetup, player: Player<RunSetup, Played>): Promise<readonly Played[]> {
+async function runFurther(
+  setup: KafkaRunSetup,
+  runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
+): Promise<readonly FinishedKafkaRun[]> {
   const isBaseline = setup.expect === "baseline"
   const jobs = (setup.parallel === 1 && !isBaseline ? [1] : [1, 2]).map((number) => ({
     plan: [],
     changes: { interleaving: isBaseline ? number : 0 },
   }))
-  const runs: Played[] = []
-  player.tell(`more runs without faults`)
-  await player.playAll(
+  const runs: FinishedKafkaRun[] = []
+  runner.reportProgress(`more runs without faults`)
+  await runner.runAll(
     setup,
     () => jobs.shift(),
-    (played) => {
-      runs.push(played)
-      return !hasPassed(played)
+    (result) => {
+      runs.push(result)
+      return !hasPassed(result)
     },
   )
   return runs
@@ -105,15 +113,15 @@ async function furtherRuns(setup: RunSetup, player: Player<RunSetup, Played>): P
 
 /** Learns the baseline from all runs so far. */
 export function withBaseline({ setup, runs: [first, ...more], notes }: Calibration): Calibration {
-  const baseline = baselineOf(
-    [first, ...more].map(({ standing }) => standing),
+  const baseline = learnBaseline(
+    [first, ...more].map(({ runState }) => runState),
     setup,
   )
-  const blind = baseline.find(isBlind)
-  const says = `runs without faults agree on too little in ${blind?.sink} to notice a loss. Reset outside state with --before-run, and give each run the same input`
+  const blind = baseline.find(cannotDetectLoss)
+  const message = `runs without faults agree on too little in ${blind?.sink} to notice a loss. Reset outside state with --before-run, and give each run the same input`
   return {
-    setup: { ...setup, learnt: setup.learnt && { ...setup.learnt, baseline } },
-    runs: [blind ? doubted(first, says) : first, ...more],
+    setup: { ...setup, profile: setup.profile && { ...setup.profile, baseline } },
+    runs: [blind ? markUndecided(first, message) : first, ...more],
     notes,
   }
 }
@@ -123,56 +131,57 @@ const sharedNote = `${oneAtATime} they share outside state. To run them side by 
 const freshNote = `${oneAtATime} the application remembers earlier runs. Each had new ids. To reset its state instead, pass --before-run`
 
 /** Tries the ways to keep runs apart, the quickest first. */
-async function separated(
-  setup: RunSetup,
-  first: Played,
-  player: Player<RunSetup, Played>,
+async function isolateRuns(
+  setup: KafkaRunSetup,
+  first: FinishedKafkaRun,
+  runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
   note?: string,
 ): Promise<Calibration> {
-  const runs = await furtherRuns(setup, player)
-  const { doubt, breach } = runs.at(-1) ?? {}
+  const runs = await runFurther(setup, runner)
+  const { undecided, violation } = runs.at(-1) ?? {}
   const shownNote = setup.idsAfter ? freshNote : note
   const notes = shownNote ? [shownNote] : []
   // Another run can make an instance exit, or repeat its work. It cannot make Kafka lose an acknowledged record.
-  if (!(doubt ?? breach) || breach?.property === "nothing-lost") return { setup, runs: [first, ...runs], notes }
-  const hasClashed = runs.some(({ standing }) => standing.events.exit.some(({ clash }) => clash))
+  if (!(undecided ?? violation) || violation?.property === "nothing-lost")
+    return { setup, runs: [first, ...runs], notes }
+  const hasClashed = runs.some(({ runState }) => runState.events.exit.some(({ clash }) => clash))
   if (setup.parallel !== 1)
-    return separated(
+    return isolateRuns(
       { ...setup, parallel: 1 },
       first,
-      player,
+      runner,
       hasClashed
         ? `${oneAtATime} instances clash over a port or a lock. Give each its own, as in --env PORT={port}`
         : sharedNote,
     )
   const fresh = withFreshIds(setup)
-  if (fresh) return separated(fresh, first, player)
-  const says = `a run without faults passed, but a later one did not. If the application keeps state outside Kafka, reset it with --before-run. That run: ${doubt?.says}`
-  return { setup, runs: [first, ...runs.map((run) => (run.doubt ? doubted(run, says) : run))], notes: [] }
+  if (fresh) return isolateRuns(fresh, first, runner)
+  const message = `a run without faults passed, but a later one did not. If the application keeps state outside Kafka, reset it with --before-run. That run: ${undecided?.message}`
+  return { setup, runs: [first, ...runs.map((run) => (run.undecided ? markUndecided(run, message) : run))], notes: [] }
 }
 
 /** Runs the application without faults, to learn what it does, how quick it is, and whether runs can go side by side. */
 export async function calibrate(
-  given: RunSetup,
-  player: Player<RunSetup, Played>,
+  given: KafkaRunSetup,
+  runner: PlanRunner<KafkaRunSetup, FinishedKafkaRun>,
   isOneRun = false,
 ): Promise<Calibration> {
   const busy = busySeconds()
-  const [setup, first] = await firstRun(given, player)
-  const startCost = startCostOf(first, busySeconds() - busy)
-  const learnt = learntFrom(first.standing)
+  const [setup, first] = await runFirst(given, runner)
+  const startCost = estimateStartCost(first, busySeconds() - busy)
+  const profile = learnProfile(first.runState)
   const isShared = setup.parallel !== 1 && sharesState(setup)
-  const parallel = isShared || isOneRun ? 1 : (setup.parallel ?? lanesFor(startCost))
+  const parallel = isShared || isOneRun ? 1 : (setup.parallel ?? chooseParallelism(startCost))
   if (!hasPassed(first))
     return { setup: { ...setup, parallel: setup.parallel === undefined ? 1 : parallel }, runs: [first], notes: [] }
   const adapted = {
     ...setup,
-    learnt,
+    profile,
     parallel,
     startCost,
-    timeout: Math.max(setup.timeout, gapsPerTimeout * learnt.longestGap),
+    timeout: Math.max(setup.timeout, gapsPerTimeout * profile.longestGap),
   }
-  const calibration = await separated(adapted, first, player, isShared ? sharedNote : undefined)
+  const calibration = await isolateRuns(adapted, first, runner, isShared ? sharedNote : undefined)
   return setup.expect === "baseline" && calibration.runs.every(hasPassed) && !setup.shouldStop?.()
     ? withBaseline(calibration)
     : calibration

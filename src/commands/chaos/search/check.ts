@@ -1,14 +1,14 @@
 import { hasPassed } from "../core/outcome.ts"
-import { withPlayer } from "../core/player.ts"
-import type { Setup } from "../options/setup.ts"
-import { faultRunOf } from "../report/evidence.ts"
-import { play } from "../run/play.ts"
+import { withRunner } from "../core/player.ts"
+import type { ChaosSetup } from "../options/setup.ts"
+import { toFaultRun } from "../report/evidence.ts"
+import { runKafkaPlan } from "../run/play.ts"
 import type { ChaosReport, FaultRun } from "../types.ts"
 import { calibrate, checkTestable } from "./calibrate.ts"
 import { KafkaSearch } from "./search.ts"
 
 /** The baseline says which outputs are due, in place of the properties that expect one for each input. */
-const withOwnProperties = (setup: Setup): Setup =>
+const withOwnProperties = (setup: ChaosSetup): ChaosSetup =>
   setup.expect === "baseline"
     ? {
         ...setup,
@@ -16,23 +16,23 @@ const withOwnProperties = (setup: Setup): Setup =>
       }
     : setup
 
-export const searchFaults = (setup: Setup): Promise<ChaosReport> =>
-  withPlayer(play, setup, async (player) =>
-    new KafkaSearch(await calibrate(withOwnProperties(setup), player), player).run(),
+export const searchFaults = (setup: ChaosSetup): Promise<ChaosReport> =>
+  withRunner(runKafkaPlan, setup, async (runner) =>
+    new KafkaSearch(await calibrate(withOwnProperties(setup), runner), runner).run(),
   )
 
 /** Whether only runs without faults can tell what is due, and where. */
-const needsCalibration = ({ expect, load, results, output, beforeRun }: Setup): boolean =>
+const needsCalibration = ({ expect, load, results, output, beforeRun }: ChaosSetup): boolean =>
   expect === "baseline" ||
   load !== undefined ||
   (results !== undefined && (output.length > 0 || beforeRun === undefined))
 
-export const playPlan = (given: Setup): Promise<FaultRun> =>
-  withPlayer(play, given, async (player) => {
+export const runSinglePlan = (given: ChaosSetup): Promise<FaultRun> =>
+  withRunner(runKafkaPlan, given, async (runner) => {
     const { setup, runs } = needsCalibration(given)
-      ? await calibrate(withOwnProperties(given), player, true)
+      ? await calibrate(withOwnProperties(given), runner, true)
       : { setup: given, runs: [] }
-    const played = runs.find((run) => !hasPassed(run)) ?? (await player.play(setup, { plan: given.plan ?? [] }))
-    if (played.fired.length === 0) checkTestable(played)
-    return faultRunOf(played)
+    const result = runs.find((run) => !hasPassed(run)) ?? (await runner.runPlan(setup, { plan: given.plan ?? [] }))
+    if (result.fired.length === 0) checkTestable(result)
+    return toFaultRun(result)
   })

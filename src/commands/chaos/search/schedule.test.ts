@@ -1,18 +1,18 @@
 import { expect, test } from "vitest"
-import { usualFaults } from "../catalogue.ts"
-import { setupOf } from "../options/setup.ts"
+import { defaultFaults } from "../catalogue.ts"
+import { createSetup } from "../options/setup.ts"
 import type { ChaosOptions, FaultKind, FaultPlan } from "../types.ts"
-import { Schedule } from "./schedule.ts"
+import { KafkaSchedule } from "./schedule.ts"
 
 const everything = ["Fetch", "JoinGroup", "OffsetCommit", "Produce", "EndTxn", "dependency", "compaction"]
 const scheduleOf = (options: ChaosOptions, triggers = everything) =>
-  new Schedule(
-    setupOf(["app", "{proxy}"], { input: "in", proxy: "localhost:5432", ...options }, "linux"),
+  new KafkaSchedule(
+    createSetup(["app", "{proxy}"], { input: "in", proxy: "localhost:5432", ...options }, "linux"),
     { triggers, callsWork: false },
     1,
   )
 
-function plansOf(schedule: Schedule, seconds = 0): FaultPlan[] {
+function plansOf(schedule: KafkaSchedule, seconds = 0): FaultPlan[] {
   const job = schedule.next(seconds)
   return job ? [job.plan, ...plansOf(schedule, seconds)] : []
 }
@@ -24,11 +24,11 @@ test.each<[string, FaultKind[]]>([
   ["compaction", ["compact"]],
   ["JoinGroup", ["second-instance", "expire-member"]],
   ["Produce", ["slow", "fail"]],
-  ["dependency", usualFaults.filter((kind) => kind.startsWith("dependency"))],
+  ["dependency", defaultFaults.filter((kind) => kind.startsWith("dependency"))],
 ])("a slow application that lacks %s gets each fault but %j", (lacking, absent) => {
   const triggers = everything.filter((name) => name !== lacking)
   const plans = plansOf(scheduleOf({}, triggers), 1000)
-  expect(kindsOf(plans)).toEqual(new Set(usualFaults.filter((kind) => !absent.includes(kind))))
+  expect(kindsOf(plans)).toEqual(new Set(defaultFaults.filter((kind) => !absent.includes(kind))))
   for (const { at } of plans.flat()) expect([...triggers, "record"]).toContain(at)
 })
 
@@ -51,7 +51,7 @@ test("no plan has a skipped fault or a known failure", () => {
   const schedule = scheduleOf({ skipFaults: ["kill"] })
   schedule.avoid([{ kind: "fail", at: "record", count: 1 }])
   const kinds = kindsOf(plansOf(schedule))
-  expect(usualFaults.filter((kind) => !kinds.has(kind))).toEqual(["kill", "fail"])
+  expect(defaultFaults.filter((kind) => !kinds.has(kind))).toEqual(["kill", "fail"])
 })
 
 test("a fault without effect gets one more run", () => {

@@ -1,54 +1,60 @@
 import * as fc from "fast-check"
-import type { Job } from "../core/outcome.ts"
+import type { FaultPlanJob } from "../core/outcome.ts"
 import { faultPlans } from "../plans.ts"
-import type { Played } from "../run/play.ts"
-import type { RunSetup } from "../run/stage.ts"
+import type { FinishedKafkaRun } from "../run/play.ts"
+import type { KafkaRunSetup } from "../run/stage.ts"
 import type { FaultKind, FaultPlan } from "../types.ts"
-import { coveringPlans, type Habits, obstacleTo, recoveryPlans, sureFault } from "./coverage.ts"
+import {
+  type ApplicationUsage,
+  coveringPlans,
+  explainInapplicable,
+  planReliableFault,
+  recoveryPlans,
+} from "./coverage.ts"
 
-const usualRuns = 40
+const defaultRuns = 40
 /** A given plan runs several times, because its failure may depend on timing. */
 const replays = 8
 /** The default time limit in seconds. It grows with the start time, because each run starts the application again. */
 const timeLimit = { min: 60, max: 300, perStartSecond: 40 }
 
 /** After so many seconds, a default check begins no more random runs. */
-export const usualSeconds = (startSeconds: number): number =>
+export const defaultSeconds = (startSeconds: number): number =>
   Math.min(timeLimit.max, Math.max(timeLimit.min, timeLimit.perStartSecond * startSeconds))
 
 /** Decides which plans a check runs: each applicable fault once, then random ones, and then again those that did not take effect. */
-export class Schedule {
+export class KafkaSchedule {
   readonly applicable: readonly FaultKind[]
-  readonly #setup: RunSetup
-  readonly #habits: Habits
+  readonly #setup: KafkaRunSetup
+  readonly #usage: ApplicationUsage
   readonly #fixed: readonly FaultPlan[]
   /** So many plans run however long they take. A busy machine should make a default check longer, and not much weaker. */
   readonly #plansMin: number
   readonly #random: fc.Arbitrary<FaultPlan>
   readonly #runs: number
   readonly #seconds: number
-  readonly #extra: Job<RunSetup, Played>[] = []
+  readonly #extra: FaultPlanJob<KafkaRunSetup, FinishedKafkaRun>[] = []
   readonly #retried: FaultKind[] = []
   readonly #known: FaultPlan[] = []
-  #drawn = 0
+  #generated = 0
   #added = 0
 
-  constructor(setup: RunSetup, habits: Habits, startSeconds: number) {
+  constructor(setup: KafkaRunSetup, usage: ApplicationUsage, startSeconds: number) {
     const { kinds, plan, seed = 1, runs, budget, parallel = 1 } = setup
-    this.applicable = kinds.filter((kind) => obstacleTo(kind, habits) === undefined)
+    this.applicable = kinds.filter((kind) => explainInapplicable(kind, usage) === undefined)
     this.#setup = setup
-    this.#habits = habits
-    const covering = plan ? [plan, plan] : coveringPlans(this.applicable, habits, seed)
-    this.#fixed = plan ? covering : [...covering, ...recoveryPlans(this.applicable, habits)]
+    this.#usage = usage
+    const covering = plan ? [plan, plan] : coveringPlans(this.applicable, usage, seed)
+    this.#fixed = plan ? covering : [...covering, ...recoveryPlans(this.applicable, usage)]
     this.#plansMin = budget ? parallel : Math.max(covering.length, 3 * parallel)
     this.#random = plan
       ? fc.constant(plan)
-      : fc.noBias(faultPlans({ faults: this.applicable, requests: habits.triggers }))
+      : fc.noBias(faultPlans({ faults: this.applicable, requests: usage.triggers }))
     if (covering.length === 0) this.#runs = 0
     else if (runs !== undefined) this.#runs = runs
     else if (plan) this.#runs = replays
-    else this.#runs = budget ? Number.POSITIVE_INFINITY : usualRuns
-    this.#seconds = budget ?? (runs ? Number.POSITIVE_INFINITY : usualSeconds(startSeconds))
+    else this.#runs = budget ? Number.POSITIVE_INFINITY : defaultRuns
+    this.#seconds = budget ?? (runs ? Number.POSITIVE_INFINITY : defaultSeconds(startSeconds))
   }
 
   /** Such as "run 7 of 40". */
@@ -57,36 +63,37 @@ export class Schedule {
     const total = Number.isFinite(this.#runs)
       ? `${runs ? "" : "at most "}${this.#runs + this.#added + this.#extra.length}`
       : `as many as fit into ${budget} s`
-    return `run ${this.#drawn + this.#added} of ${total}`
+    return `run ${this.#generated + this.#added} of ${total}`
   }
 
   get notes(): readonly string[] {
     const { runs, budget } = this.#setup
-    return runs || budget || this.#drawn === this.#runs
+    return runs || budget || this.#generated === this.#runs
       ? []
       : [
-          `The time of a default check allowed ${this.#drawn} of ${this.#runs} plans. For all of them, pass --runs ${this.#runs}`,
+          `The time of a default check allowed ${this.#generated} of ${this.#runs} plans. For all of them, pass --runs ${this.#runs}`,
         ]
   }
 
-  next(seconds: number): Job<RunSetup, Played> | undefined {
+  next(seconds: number): FaultPlanJob<KafkaRunSetup, FinishedKafkaRun> | undefined {
     const { seed = 1 } = this.#setup
     const extra = this.#extra.shift()
     if (extra) {
       this.#added += 1
       return { ...extra, plan: this.#withoutKnown(extra.plan) }
     }
-    if (this.#drawn >= this.#runs || (seconds >= this.#seconds && this.#drawn >= this.#plansMin)) return undefined
-    const fixed = this.#fixed[this.#drawn]
+    if (this.#generated >= this.#runs || (seconds >= this.#seconds && this.#generated >= this.#plansMin))
+      return undefined
+    const fixed = this.#fixed[this.#generated]
     const [plan = []] = fixed
       ? [fixed]
-      : fc.sample(this.#random, { seed, path: `${this.#drawn - this.#fixed.length}`, numRuns: 1 })
-    this.#drawn += 1
+      : fc.sample(this.#random, { seed, path: `${this.#generated - this.#fixed.length}`, numRuns: 1 })
+    this.#generated += 1
     return { plan: this.#withoutKnown(plan) }
   }
 
-  add(job: Job<RunSetup, Played>): void {
-    this.#extra.push(job.isSecondChance ? { ...job, changes: { waits: "long" } } : job)
+  add(job: FaultPlanJob<KafkaRunSetup, FinishedKafkaRun>): void {
+    this.#extra.push(job.isRetry ? { ...job, changes: { waits: "long" } } : job)
   }
 
   /** Gives each of these kinds one run of its own, and returns whether there is a new one. A limit of the user holds for all but the named kinds. */
@@ -101,7 +108,7 @@ export class Schedule {
         (!runs || requested.includes(kind)),
     )
     this.#retried.push(...due)
-    for (const kind of due) this.add({ plan: [sureFault(kind, this.#habits, 1)] })
+    for (const kind of due) this.add({ plan: [planReliableFault(kind, this.#usage, 1)] })
     return due.length > 0
   }
 

@@ -1,16 +1,16 @@
 import { applicationProperties } from "../catalogue.ts"
-import type { Trial } from "../core/confirm.ts"
-import { type Failed, hasPassed } from "../core/outcome.ts"
-import { Search } from "../core/search.ts"
+import type { ConfirmationPlan } from "../core/confirm.ts"
+import { type FailedChaosRun, hasPassed } from "../core/outcome.ts"
+import { FaultSearch } from "../core/search.ts"
 import { namedSinks } from "../judge/specification.ts"
-import { evidenceOf, failureOf } from "../report/evidence.ts"
-import { comparisonNotes, notesOn, retentionNotes } from "../report/notes.ts"
-import type { Played } from "../run/play.ts"
-import type { RunSetup } from "../run/stage.ts"
+import { buildKafkaEvidence, buildKafkaFailure } from "../report/evidence.ts"
+import { comparisonNotes, coverageNotes, retentionNotes } from "../report/notes.ts"
+import type { FinishedKafkaRun } from "../run/play.ts"
+import type { KafkaRunSetup } from "../run/stage.ts"
 import type { ApplicationProperty, ChaosReport, FaultKind } from "../types.ts"
 import { withBaseline } from "./calibrate.ts"
-import { habitsIn, obstacleTo } from "./coverage.ts"
-import { Schedule, usualSeconds } from "./schedule.ts"
+import { explainInapplicable, observeUsage } from "./coverage.ts"
+import { defaultSeconds, KafkaSchedule } from "./schedule.ts"
 
 /** How often the baseline may learn of one more field that varies. */
 const relearningsMax = 2
@@ -18,69 +18,79 @@ const relearningsMax = 2
 const shrinkTimeout = (seconds: number): number => seconds / 3
 
 /** The search for lost, repeated and stuck records. */
-export class KafkaSearch extends Search<RunSetup, Played> {
-  readonly #habits = habitsIn(this.calibration.runs[0].standing.events)
+export class KafkaSearch extends FaultSearch<KafkaRunSetup, FinishedKafkaRun> {
+  readonly #usage = observeUsage(this.calibration.runs[0].runState.events)
   readonly #outputs = new Map(
     [...namedSinks(this.calibration.setup), ...this.calibration.setup.deadLetter].map((sink) => [sink, 0]),
   )
   #relearnings = 0
-  protected readonly schedule = new Schedule(
+  protected readonly schedule = new KafkaSchedule(
     this.calibration.setup,
-    this.#habits,
+    this.#usage,
     this.calibration.setup.startCost ?? 0,
   )
-  protected readonly evidenceOf = evidenceOf
+  protected readonly buildEvidence = buildKafkaEvidence
 
   override async run(): Promise<ChaosReport> {
     return { ...(await super.run()), outputs: Object.fromEntries(this.#outputs) }
   }
 
-  protected override count(played: Played): void {
-    super.count(played)
-    for (const { output } of played.standing.stored)
+  protected override count(result: FinishedKafkaRun): void {
+    super.count(result)
+    for (const { output } of result.runState.stored)
       this.#outputs.set(output.sink, (this.#outputs.get(output.sink) ?? 0) + 1)
   }
 
-  protected trialOf(found: Failed<Played>): Trial<RunSetup, Played> {
+  protected planConfirmation(
+    found: FailedChaosRun<FinishedKafkaRun>,
+  ): ConfirmationPlan<KafkaRunSetup, FinishedKafkaRun> {
     const { timeout, startCost = 0 } = this.calibration.setup
-    const { mustRepeat } = found.breach
+    const { mustRepeat } = found.violation
     return {
       found,
-      seconds: usualSeconds(startCost) / 2,
+      seconds: defaultSeconds(startCost) / 2,
       changes: {
         shrink: { waits: "briefly", timeout: mustRepeat ? shrinkTimeout(timeout) : timeout },
         rerun: { waits: "briefly" },
-        control: { inputsMin: found.standing.inputs.length },
+        control: { inputsMin: found.runState.inputs.length },
       },
-      failureOf: (played) => failureOf(played, played.breach),
-      objectionOf(control) {
-        const { doubt, breach } = control
+      buildFailure: (result) => buildKafkaFailure(result, result.violation),
+      checkControl(control) {
+        const { undecided, violation } = control
         const objects = mustRepeat
           ? !hasPassed(control)
-          : /skipped|empty|only-what/.test(`${doubt?.cause ?? breach?.property}`)
+          : /skipped|empty|only-what/.test(`${undecided?.cause ?? violation?.property}`)
         if (!objects) return undefined
-        return doubt?.says ?? `even without faults, ${breach?.says}. If that is intended, pass --expect baseline`
+        return (
+          undecided?.message ??
+          `even without faults, ${violation?.message}. If that is intended, pass --expect baseline`
+        )
       },
     }
   }
 
   /** A value can vary too slowly for the first runs to show it, as the minute in a timestamp does. */
-  protected override takeControl(control: Played, doubt: string, found: Failed<Played>): void {
+  protected override handleFailedControl(
+    control: FinishedKafkaRun,
+    undecided: string,
+    found: FailedChaosRun<FinishedKafkaRun>,
+  ): void {
     const { runs } = this.calibration
-    const { difference } = control.standing
+    const { difference } = control.runState
     if (difference && !difference.isLoss && this.#relearnings < relearningsMax) {
       this.#relearnings += 1
       this.calibration = withBaseline({
         ...this.calibration,
-        runs: [...runs, { ...control, doubt: undefined, breach: undefined }],
+        runs: [...runs, { ...control, undecided: undefined, violation: undefined }],
       })
-      for (const played of this.calibration.runs) if (played.doubt) this.doubts.set(played.doubt.says, played)
+      for (const result of this.calibration.runs)
+        if (result.undecided) this.undecidedReasons.set(result.undecided.message, result)
       this.schedule.add({ plan: found.plan })
-    } else super.takeControl(control, doubt, found)
+    } else super.handleFailedControl(control, undecided, found)
   }
 
-  protected obstacleTo(kind: FaultKind): string | undefined {
-    return obstacleTo(kind, this.#habits)
+  protected explainInapplicable(kind: FaultKind): string | undefined {
+    return explainInapplicable(kind, this.#usage)
   }
 
   protected isRequired(property: ApplicationProperty): boolean {
@@ -94,7 +104,7 @@ export class KafkaSearch extends Search<RunSetup, Played> {
       ...retentionNotes(setup),
       ...(this.hasRecovered ? [`A run stalled for over ${Math.round(setup.timeout)} s, and then caught up`] : []),
       ...(isComplete
-        ? [...this.schedule.notes, ...notesOn(runs[0].standing, setup, Object.fromEntries(this.#outputs))]
+        ? [...this.schedule.notes, ...coverageNotes(runs[0].runState, setup, Object.fromEntries(this.#outputs))]
         : []),
     ]
   }

@@ -1,4 +1,4 @@
-import { History } from "../../../wire/recorder/history.ts"
+import { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import { answerMs, produceTimeoutMs } from "../real/ask.ts"
 import { SpoiledRound } from "../real/errors.ts"
 import type { Status } from "../real/playable.ts"
@@ -16,7 +16,7 @@ export interface PlayerOptions extends RealOptions {
   /** How many times longer than usual the sessions are. */
   readonly room?: number
   /** Gets the writes and their answers. */
-  readonly history?: History
+  readonly history?: HistoryRecorder
 }
 
 /** A cluster that differs from the model and stands still for so long will not agree later. In milliseconds. */
@@ -38,14 +38,14 @@ export class Player {
   readonly #stops = new Map<number, Promise<void>>()
   #topics: Round["topics"]
 
-  private constructor(cluster: RealCluster, times: Times | undefined, history: History) {
+  private constructor(cluster: RealCluster, times: Times | undefined, history: HistoryRecorder) {
     this.cluster = cluster
     this.#times = times
     this.#writer = new Writer({ connect: (broker) => cluster.kafka.connect(broker, answerMs) }, history)
   }
 
   static async start({ cluster, cues }: Pick<Plan, "cluster" | "cues">, options: PlayerOptions = {}): Promise<Player> {
-    const { room = 1, history = new History("kafka", {}), ...others } = options
+    const { room = 1, history = new HistoryRecorder("kafka", {}), ...others } = options
     const times = timesFor(cues, room)
     const settings = { ...others.settings, ...(times?.lagMs && { "replica.lag.time.max.ms": times.lagMs }) }
     const sessionMs = times?.sessionMs ?? room * sessionMsOf(cluster, others)

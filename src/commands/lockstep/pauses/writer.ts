@@ -1,7 +1,7 @@
-import type { History } from "../../../wire/recorder/history.ts"
-import type { Partition } from "../../../wire/recorder/kafka/calls/call.ts"
+import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
+import type { TopicPartitionName } from "../../../wire/recorder/kafka/calls/call.ts"
 import { produce } from "../../../wire/recorder/kafka/calls/logs.ts"
-import { type Cluster, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
+import { type BrokerConnector, KafkaClient } from "../../../wire/recorder/kafka/client.ts"
 import type { Write } from "../recording/tape.ts"
 
 /** A write that has no response from Kafka, because its connection broke. */
@@ -9,12 +9,12 @@ const isLost = (error: string): boolean => error === "NETWORK_EXCEPTION" || erro
 
 /** Sends records, each on a connection of its own, so that one write can wait while others continue. */
 export class Writer {
-  readonly #cluster: Cluster
-  readonly #history: History
+  readonly #cluster: BrokerConnector
+  readonly #history: HistoryRecorder
   readonly #clients: KafkaClient[] = []
   readonly #answers = new Map<number, string>()
 
-  constructor(cluster: Cluster, history: History) {
+  constructor(cluster: BrokerConnector, history: HistoryRecorder) {
     this.#cluster = cluster
     this.#history = history
   }
@@ -25,7 +25,7 @@ export class Writer {
   }
 
   /** The leader waits for its followers for `wait` milliseconds. */
-  async send(leader: number, partition: Partition, { record, acks }: Write, wait: number): Promise<void> {
+  async send(leader: number, partition: TopicPartitionName, { record, acks }: Write, wait: number): Promise<void> {
     const client = new KafkaClient(this.#cluster, this.#history, this.#clients.length + 1)
     this.#clients.push(client)
     const outcome = await client.record(leader, produce(partition, [`${record}`], { acks: acks ? "1" : "all", wait }))

@@ -1,5 +1,5 @@
 import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
-import type { Answers, Api, Requests } from "../../../wire/kafka/messages.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../../wire/kafka/messages.ts"
 
 /** In milliseconds. Only a server that hangs takes this long, even on a busy machine. */
 export const answerMs = 60_000
@@ -12,9 +12,9 @@ export function ask<A extends Api>(
   kafka: KafkaCluster,
   server: number,
   api: A,
-  request: Requests[A],
+  request: KafkaRequests[A],
   timeout = answerMs,
-): Promise<Answers[A] | undefined> {
+): Promise<KafkaResponses[A] | undefined> {
   return kafka.ask(server, api, request, { timeout, connectTimeout: answerMs })
 }
 

@@ -1,7 +1,7 @@
 import type { KafkaCluster } from "../../../real-servers/kafka-cluster.ts"
 import { lineOf } from "../../../real-servers/releases.ts"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
-import type { PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import { ask } from "./ask.ts"
 import { type Assigned, type Quorum, type Stored, sorted, type Told } from "./quorum.ts"
 
@@ -48,7 +48,7 @@ export class KraftQuorum implements Quorum {
       ask(this.#kafka, broker, "ListPartitionReassignments", { topics: null }),
     ])
     if (described === undefined || moves?.errorCode !== 0) return `broker ${broker} does not describe the topics`
-    const assigned = (topic: string, partition: PartitionMetadata): Assigned => {
+    const assigned = (topic: string, partition: WirePartitionMetadata): Assigned => {
       const moving = moves.topics.find(({ name }) => name === topic)?.partitions
       const move = moving?.find(({ partitionIndex }) => partitionIndex === partition.partitionIndex)
       return {
@@ -84,7 +84,7 @@ export class KraftQuorum implements Quorum {
 
 interface DescribedTopic {
   readonly name: string | null
-  readonly partitions: readonly PartitionMetadata[]
+  readonly partitions: readonly WirePartitionMetadata[]
 }
 
 /** A broker with a new disk tells the controller which replicas are on it. Until then they count as offline. */

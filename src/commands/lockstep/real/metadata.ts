@@ -1,4 +1,4 @@
-import type { PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import type { WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import type { PartitionView } from "../recording/tape.ts"
 import type { Sight } from "./look.ts"
 import { sorted, type Told } from "./quorum.ts"
@@ -30,7 +30,7 @@ export function staleMetadata({ topics, told }: Sight): readonly string[] {
 
 /** Metadata names no leader that is down. */
 function isSame(
-  partition: PartitionMetadata,
+  partition: WirePartitionMetadata,
   { leader, epoch, isr, replicas }: PartitionView,
   up: readonly number[],
 ): boolean {

@@ -1,5 +1,5 @@
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
-import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { PartitionView } from "../recording/tape.ts"
 
 /** A partition as the controller has it. One that never had a leader has the epoch -1 with ZooKeeper. */
@@ -15,7 +15,7 @@ export interface Stored {
 }
 
 /** What each broker that is up returns for a request for all metadata. */
-export type Told = ReadonlyMap<number, Answers["Metadata"]>
+export type Told = ReadonlyMap<number, KafkaResponses["Metadata"]>
 
 /** The KRaft controllers or the ZooKeeper servers of a cluster, with ids from 1 on. */
 export interface Quorum {

@@ -1,4 +1,4 @@
-import type { Session } from "../../../wire/zookeeper/session.ts"
+import type { ZooKeeperWireSession } from "../../../wire/zookeeper/session.ts"
 import { type Assigned, type Stored, sorted } from "./quorum.ts"
 
 type ByPartition = { readonly [partition: string]: readonly number[] }
@@ -16,7 +16,7 @@ interface StateNode {
 }
 
 /** Reads what Kafka keeps in ZooKeeper. A topic that is marked for deletion is gone for clients, so it is left out. */
-export async function readZnodes(session: Session, up: readonly number[]): Promise<Stored | string> {
+export async function readZnodes(session: ZooKeeperWireSession, up: readonly number[]): Promise<Stored | string> {
   await session.call({ f: "sync", path: "/" })
   const registered = sorted((await childrenOf(session, "/brokers/ids")).map(Number))
   // A paused broker may keep its session. The metadata of the others shows when that has ended, so without any we wait here.
@@ -39,7 +39,7 @@ export async function readZnodes(session: Session, up: readonly number[]): Promi
   return { topics, unfinished, ...(controller !== undefined && { controller }) }
 }
 
-async function partitionsOf(session: Session, name: string): Promise<readonly Assigned[]> {
+async function partitionsOf(session: ZooKeeperWireSession, name: string): Promise<readonly Assigned[]> {
   const topic = await jsonAt<TopicNode>(session, `/brokers/topics/${name}`)
   const read = async ([index, replicas]: [string, readonly number[]]): Promise<Assigned> => {
     const state = await jsonAt<StateNode>(session, `/brokers/topics/${name}/partitions/${index}/state`)
@@ -56,12 +56,12 @@ async function partitionsOf(session: Session, name: string): Promise<readonly As
   return Promise.all(Object.entries(topic?.partitions ?? {}).map(read))
 }
 
-async function jsonAt<Node>(session: Session, path: string): Promise<Node | undefined> {
+async function jsonAt<Node>(session: ZooKeeperWireSession, path: string): Promise<Node | undefined> {
   const { value } = await session.call({ f: "get", path })
   return typeof value === "string" && value !== "" ? JSON.parse(value) : undefined
 }
 
-async function childrenOf(session: Session, path: string): Promise<readonly string[]> {
+async function childrenOf(session: ZooKeeperWireSession, path: string): Promise<readonly string[]> {
   const answer = await session.call({ f: "children", path })
   return answer.error === undefined ? (answer.children as readonly string[]) : []
 }

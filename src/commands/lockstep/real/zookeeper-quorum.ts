@@ -3,7 +3,7 @@ import { join } from "node:path"
 import type { ServerProcesses } from "../../../real-servers/server-processes.ts"
 import type { ZooKeeperEnsemble } from "../../../real-servers/zookeeper-ensemble.ts"
 import { modeOf, zookeeperName } from "../../../real-servers/zookeeper-server.ts"
-import { Session } from "../../../wire/zookeeper/session.ts"
+import { ZooKeeperWireSession } from "../../../wire/zookeeper/session.ts"
 import { answerMs } from "./ask.ts"
 import type { Quorum, Stored, Told } from "./quorum.ts"
 import { readZnodes } from "./znodes.ts"
@@ -38,7 +38,7 @@ export class ZooKeeperQuorum implements Quorum {
 
   async read(told: Told): Promise<Stored | string> {
     const server = this.#ensemble.servers.find(({ id }) => this.processes.isRunning(this.nameOf(id)))
-    const session = new Session(answerMs, { onWatch: () => {}, onDisconnect: () => {} })
+    const session = new ZooKeeperWireSession(answerMs, { onWatch: () => {}, onDisconnect: () => {} })
     try {
       const isConnected = server !== undefined && (await session.connect(server.clientPort)) === "connected"
       const stored = isConnected ? await readZnodes(session, [...told.keys()]) : undefined

@@ -1,18 +1,18 @@
 import { groupBy } from "../../../support/collections.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { addressesOf } from "../../../wire/kafka/addresses.ts"
-import type { Greeting } from "../../../wire/kafka/bootstrap.ts"
-import { Connection, type OpenOptions } from "../../../wire/kafka/connection.ts"
-import type { Answers } from "../../../wire/kafka/messages.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import { addressText } from "../../../wire/url.ts"
+import { resolveAddresses } from "../../../wire/kafka/addresses.ts"
+import type { BootstrapResult } from "../../../wire/kafka/bootstrap.ts"
+import { KafkaConnection, type KafkaConnectOptions } from "../../../wire/kafka/connection.ts"
+import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import { formatAddress } from "../../../wire/url.ts"
 import { type ConfiguredTopic, cleanerDefaults, type Observed } from "../files/setting.ts"
 import { replicaIds } from "../interpret/parts.ts"
 import { type Config, configsOf } from "./configs.ts"
 import { notAuthorized, read, type Visit } from "./visit.ts"
 
-type Running = Answers["Metadata"]["brokers"]
+type Running = KafkaResponses["Metadata"]["brokers"]
 
 /** All brokers with their racks. Metadata lists those that run. The others have replicas, or are registered and fenced. */
 export async function brokersOf(
@@ -41,11 +41,11 @@ const keys = [
 
 const connectionsMost = 50
 
-interface Ways extends OpenOptions {
+interface Ways extends KafkaConnectOptions {
   /** The addresses of the URL. */
   readonly given: readonly Address[]
   /** The connections to those that answer. */
-  readonly greetings: readonly Greeting[]
+  readonly greetings: readonly BootstrapResult[]
   readonly allowAdvertised: boolean
 }
 
@@ -57,21 +57,22 @@ export async function settingsOfBrokers(
 ): Promise<ReadonlyMap<number, readonly Config[]>> {
   const found = new Map<number, readonly Config[]>()
   const reasons = new Map<number, string>()
-  const ask = async (connection: Connection, ids: readonly number[]): Promise<void> => {
+  const ask = async (connection: KafkaConnection, ids: readonly number[]): Promise<void> => {
     for (const [id, configs] of await configsOf(connection, "broker", ids.map(String), keys))
       if (typeof configs !== "string") found.set(Number(id), configs)
       else if (ids.length === 1 || configs !== "INVALID_REQUEST") reasons.set(Number(id), configs)
   }
   const missing = (): Running => running.filter(({ nodeId }) => !found.has(nodeId))
-  const known = [...addressesOf(running, ways.given, false).addresses]
+  const known = [...resolveAddresses(running, ways.given, false).addresses]
   for (const { address, connection } of ways.greetings) {
     const id = known.find(([, at]) => at === address)?.[0]
     // Behind a load balancer it is any broker, and it refuses the ids of the others.
     await ask(connection, id === undefined ? missing().map(({ nodeId }) => nodeId) : [id])
   }
   const askAdvertised = async ({ nodeId, host, port }: Running[number]): Promise<void> => {
-    const connection = await Connection.open({ host, port }, ways).catch(asTrouble)
-    if (connection instanceof Trouble) reasons.set(nodeId, `${addressText({ host, port })}: ${connection.message}`)
+    const connection = await KafkaConnection.open({ host, port }, ways).catch(asConnectionError)
+    if (connection instanceof ConnectionError)
+      reasons.set(nodeId, `${formatAddress({ host, port })}: ${connection.message}`)
     else await ask(connection, [nodeId]).finally(() => connection.close())
   }
   const others = ways.allowAdvertised ? missing().filter(({ nodeId }) => reasons.get(nodeId) !== notAuthorized) : []

@@ -1,9 +1,9 @@
-import type { Connection } from "../../../wire/kafka/connection.ts"
-import type { Answers } from "../../../wire/kafka/messages.ts"
+import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
+import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { Place, Setting } from "../files/setting.ts"
 import { read, refusedBy } from "./visit.ts"
 
-export type Config = Answers["DescribeConfigs"]["results"][number]["configs"][number]
+export type Config = KafkaResponses["DescribeConfigs"]["results"][number]["configs"][number]
 
 const resourceTypes = { topic: 2, broker: 4 } as const
 
@@ -14,7 +14,7 @@ const batchSize = 1000
 
 /** Some settings of each topic or broker, or why they cannot be read. */
 export async function configsOf(
-  connection: Connection,
+  connection: KafkaConnection,
   kind: keyof typeof resourceTypes,
   names: readonly string[],
   keys: readonly string[],

@@ -1,12 +1,12 @@
 import { QuorateError } from "../../../support/errors.ts"
 import { readAccess } from "../../../wire/client-properties/read-access.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { refuseStrangers } from "../../../wire/kafka/addresses.ts"
-import { bootstrap, type Greeting } from "../../../wire/kafka/bootstrap.ts"
-import type { OpenOptions } from "../../../wire/kafka/connection.ts"
-import { visibilityOn } from "../../../wire/kafka/hidden-topics.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import { addressText, parseUrl, usualTimeout } from "../../../wire/url.ts"
+import { requireOneCluster } from "../../../wire/kafka/addresses.ts"
+import { type BootstrapResult, bootstrap } from "../../../wire/kafka/bootstrap.ts"
+import type { KafkaConnectOptions } from "../../../wire/kafka/connection.ts"
+import { checkTopicVisibility } from "../../../wire/kafka/hidden-topics.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import { defaultTimeoutSeconds, formatAddress, parseUrl } from "../../../wire/url.ts"
 import type { Described, Observed } from "../files/setting.ts"
 import { type LiveOptions, most } from "../options.ts"
 import { brokersOf, settingsOfBrokers } from "./brokers.ts"
@@ -25,15 +25,15 @@ export async function survey(url: string, options: LiveOptions): Promise<Describ
       "survive: expected kafka://HOST:PORT. To describe the ZooKeeper ensemble, add a zoo.cfg",
     )
   const { access, notes } = readAccess(system, options.clientProperties)
-  const opening = { access, timeout: (options.timeout ?? usualTimeout) * 1000 }
+  const opening = { access, timeout: (options.timeout ?? defaultTimeoutSeconds) * 1000 }
   const { greetings, failures } = await greetAll(addresses, opening)
   try {
     const [first] = greetings
     if (first === undefined) throw new QuorateError("UNREACHABLE", failures.join("\n"))
-    refuseStrangers(greetings)
+    requireOneCluster(greetings)
     const { address, connection, metadata } = first
-    const visit = new Visit(connection, `kafka://${addressText(address)}`)
-    const { gap } = await visibilityOn(connection)
+    const visit = new Visit(connection, `kafka://${formatAddress(address)}`)
+    const { gap } = await checkTopicVisibility(connection)
     if (gap !== undefined) visit.note(gap, "unseen")
     const ofTopics = await topicsOf(visit, metadata.topics, options.minInsyncReplicas === undefined)
     const brokers = await brokersOf(visit, metadata.brokers, ofTopics.topics)
@@ -52,16 +52,16 @@ export async function survey(url: string, options: LiveOptions): Promise<Describ
 
 async function greetAll(
   addresses: readonly Address[],
-  options: OpenOptions,
-): Promise<{ readonly greetings: readonly Greeting[]; readonly failures: readonly string[] }> {
+  options: KafkaConnectOptions,
+): Promise<{ readonly greetings: readonly BootstrapResult[]; readonly failures: readonly string[] }> {
   const greet = async (address: Address) => ({
     address,
-    result: await bootstrap(address, { ...options, listsTopics: true }).catch(asTrouble),
+    result: await bootstrap(address, { ...options, listsTopics: true }).catch(asConnectionError),
   })
-  const greetings: Greeting[] = []
+  const greetings: BootstrapResult[] = []
   const failures: string[] = []
   for (const { address, result } of await Promise.all(addresses.map(greet)))
-    if (result instanceof Trouble) failures.push(`${addressText(address)}: ${result.message}`)
+    if (result instanceof ConnectionError) failures.push(`${formatAddress(address)}: ${result.message}`)
     else greetings.push(result)
   return { greetings, failures }
 }

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../support/collections.ts"
 import { joinTruncated } from "../../../support/nearest.ts"
-import type { Answers, PartitionMetadata } from "../../../wire/kafka/messages.ts"
+import type { KafkaResponses, WirePartitionMetadata } from "../../../wire/kafka/messages.ts"
 import {
   type ConfiguredTopic,
   isTopicDefault,
@@ -13,7 +13,7 @@ import { isWhole } from "../files/tools/seen-topics.ts"
 import { type Config, configsOf, isInherited, settingFrom } from "./configs.ts"
 import { read, type Visit } from "./visit.ts"
 
-type Listed = Answers["Metadata"]["topics"][number]
+type Listed = KafkaResponses["Metadata"]["topics"][number]
 
 interface Topics {
   readonly topics: readonly ConfiguredTopic[]
@@ -57,9 +57,9 @@ const isOfBrokers = (config: Config): boolean => isInherited(config) && isTopicD
 
 const namesOf = (topics: readonly Listed[]): readonly string[] => topics.map(({ name }) => name)
 
-const keyOf = (topic: string | null, { partitionIndex }: PartitionMetadata): string => `${topic}-${partitionIndex}`
+const keyOf = (topic: string | null, { partitionIndex }: WirePartitionMetadata): string => `${topic}-${partitionIndex}`
 
-function observed(partition: PartitionMetadata): ObservedPartition {
+function observed(partition: WirePartitionMetadata): ObservedPartition {
   const { partitionIndex: index, leaderId, replicaNodes: replicas, isrNodes: isr, eligibleLeaderReplicas } = partition
   const elr = eligibleLeaderReplicas?.filter((id) => replicas.includes(id)) ?? []
   return { index, leader: leaderId < 0 ? null : leaderId, replicas, isr, ...(elr.length > 0 && { elr }) }
@@ -68,7 +68,7 @@ function observed(partition: PartitionMetadata): ObservedPartition {
 const areIds = (ids: readonly number[]): boolean =>
   ids.length <= 1000 && new Set(ids).size === ids.length && ids.every((id) => id >= 0)
 
-const isValid = (partition: PartitionMetadata): boolean =>
+const isValid = (partition: WirePartitionMetadata): boolean =>
   areIds(partition.replicaNodes) && areIds(partition.isrNodes) && isWhole(observed(partition))
 
 const isSound = ({ errorCode, partitions }: Listed): boolean =>
@@ -88,18 +88,22 @@ function noteUnread(visit: Visit, configs: ReadonlyMap<string, readonly Config[]
 async function withEligibleLeaders(
   visit: Visit,
   all: readonly Listed[],
-): Promise<ReadonlyMap<string, PartitionMetadata>> {
-  const found = new Map<string, PartitionMetadata>()
+): Promise<ReadonlyMap<string, WirePartitionMetadata>> {
+  const found = new Map<string, WirePartitionMetadata>()
   if (visit.connection.levelOf("eligible.leader.replicas.version") === 0) return found
   const topics = all.filter(({ partitions }) => partitions.some((one) => one.isrNodes.length < one.replicaNodes.length))
   const missing = new Set(topics.flatMap(({ name, partitions }) => partitions.map((one) => keyOf(name, one))))
-  let cursor: Answers["DescribeTopicPartitions"]["nextCursor"] = null
+  let cursor: KafkaResponses["DescribeTopicPartitions"]["nextCursor"] = null
   while (missing.size > 0) {
     const before = missing.size
-    const page: Answers["DescribeTopicPartitions"] | string = await read(visit.connection, "DescribeTopicPartitions", {
-      topics,
-      cursor,
-    })
+    const page: KafkaResponses["DescribeTopicPartitions"] | string = await read(
+      visit.connection,
+      "DescribeTopicPartitions",
+      {
+        topics,
+        cursor,
+      },
+    )
     for (const { name, partitions } of typeof page === "string" ? [] : page.topics)
       for (const one of partitions)
         if (isValid(one) && missing.delete(keyOf(name, one))) found.set(keyOf(name, one), one)

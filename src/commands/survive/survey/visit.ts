@@ -1,6 +1,6 @@
-import type { Connection } from "../../../wire/kafka/connection.ts"
+import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import { errorName } from "../../../wire/kafka/errors.ts"
-import type { Answers, Requests } from "../../../wire/kafka/messages.ts"
+import type { KafkaRequests, KafkaResponses } from "../../../wire/kafka/messages.ts"
 import type { Gap, Note, Place } from "../files/setting.ts"
 
 /** None of these changes a cluster. */
@@ -8,13 +8,13 @@ type ReadingApi = "DescribeCluster" | "DescribeConfigs" | "DescribeQuorum" | "De
 
 /** The response, or why there is none. */
 export async function read<A extends ReadingApi>(
-  connection: Connection,
+  connection: KafkaConnection,
   api: A,
-  request: Requests[A],
-): Promise<Answers[A] | string> {
+  request: KafkaRequests[A],
+): Promise<KafkaResponses[A] | string> {
   const answer = await connection.call(api, request)
   if (typeof answer !== "string") return answer
-  return answer === "UNSUPPORTED_VERSION" ? notOffered(api) : (connection.trouble?.message ?? answer)
+  return answer === "UNSUPPORTED_VERSION" ? notOffered(api) : (connection.failure?.message ?? answer)
 }
 
 export const notOffered = (api: ReadingApi): string => `the server does not support ${api}`
@@ -27,12 +27,12 @@ export const refusedBy = (code: number): string =>
 
 /** The connection through which a running cluster is read, and the notes about what could not be read. */
 export class Visit {
-  readonly connection: Connection
+  readonly connection: KafkaConnection
   /** The URL of that broker. It has no lines. */
   readonly place: Place
   readonly notes: Note[] = []
 
-  constructor(connection: Connection, url: string) {
+  constructor(connection: KafkaConnection, url: string) {
     this.connection = connection
     this.place = { file: url, line: 0 }
   }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Outcome } from "../../../wire/recorder/history.ts"
+import type { RecordedOutcome } from "../../../wire/recorder/history.ts"
 
 /** Retry backoff in milliseconds. The cap lets the test notice a recovery soon. */
 const backoff = { first: 20, max: 300 }
@@ -42,7 +42,7 @@ export class PhaseDeadline {
   }
 
   /** Sends a request until it succeeds. If the time runs out first, the stage ends here. */
-  async retry<Observed>(what: string, send: () => Promise<Outcome<Observed>>): Promise<Observed> {
+  async retry<Observed>(what: string, send: () => Promise<RecordedOutcome<Observed>>): Promise<Observed> {
     this.#awaited.set(what, "no response")
     for (let pause = backoff.first; !this.isOver; pause = Math.min(2 * pause, backoff.max)) {
       const outcome = await send()

@@ -1,5 +1,5 @@
 import { QuorateError } from "../../../support/errors.ts"
-import { inSeconds } from "../../../wire/trouble.ts"
+import { formatAsSeconds } from "../../../wire/trouble.ts"
 import type { FaultRound, ServerFaultInjector } from "../options.ts"
 
 /** Runs the user's fault once, for at most `limit` milliseconds. Returns the error that the test must end with, if it fails. */
@@ -14,7 +14,7 @@ export async function inject(
   let timer: NodeJS.Timeout | undefined
   const tooLate = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
-      reject(new Error(`it did not end within ${inSeconds(limit)}. ${advice}`))
+      reject(new Error(`it did not end within ${formatAsSeconds(limit)}. ${advice}`))
       controller.abort()
     }, limit)
   })

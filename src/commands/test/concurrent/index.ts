@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, rmSync } from "node:fs"
 import { QuorateError } from "../../../support/errors.ts"
-import { History } from "../../../wire/recorder/history.ts"
+import { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import { defaults, type TestOptions } from "../options.ts"
 import type { TestReport } from "../report.ts"
 import type { TestedServer } from "../server.ts"
@@ -21,7 +21,7 @@ export class ConcurrentTest {
   readonly notes: string[] = []
   requests = 0
   isUndecided = false
-  readonly #history: History
+  readonly #history: HistoryRecorder
   readonly #properties: LiveProperties
   readonly #options: TestOptions
   readonly #isChosen: boolean
@@ -30,7 +30,7 @@ export class ConcurrentTest {
   /** Refuses options that cannot work, before the test connects. */
   constructor(system: TestReport["system"], properties: LiveProperties, options: TestOptions) {
     const { fault, record, replay, features, seed = defaults.seed } = options
-    this.#history = new History(system, {}, { seed })
+    this.#history = new HistoryRecorder(system, {}, { seed })
     this.#properties = properties
     this.#options = options
     this.#isChosen = replay === undefined && features?.includes(concurrency) !== false
@@ -133,7 +133,7 @@ function checkRecord(file: string): void {
   })
 }
 
-function saveRecord(file: string, history: History): void {
+function saveRecord(file: string, history: HistoryRecorder): void {
   withFileError(file, () => history.save(file))
 }
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { QuorateError } from "../../../support/errors.ts"
-import type { History } from "../../../wire/recorder/history.ts"
-import { inSeconds } from "../../../wire/trouble.ts"
+import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
+import { formatAsSeconds } from "../../../wire/trouble.ts"
 import type { ServerFaultInjector } from "../options.ts"
 import { PhaseDeadline, startTimer } from "./deadline.ts"
 import { inject } from "./fault.ts"
@@ -45,14 +45,14 @@ const graceTimeouts = { recovery: 3, finish: 0.3 }
 export class WorkloadRunner {
   readonly #outcome: PhaseOutcome = { recoveries: 0 }
   readonly #workload: ConcurrentWorkload
-  readonly #history: History
+  readonly #history: HistoryRecorder
   readonly #plan: PhaseOptions
   /** Milliseconds for a whole phase without faults. */
   readonly #limit: number
   /** Milliseconds for a fault, and again for the recovery. */
   readonly #faultTimeout: number
 
-  constructor(workload: ConcurrentWorkload, history: History, plan: PhaseOptions) {
+  constructor(workload: ConcurrentWorkload, history: HistoryRecorder, plan: PhaseOptions) {
     this.#workload = workload
     this.#history = history
     this.#plan = plan
@@ -152,7 +152,7 @@ export class WorkloadRunner {
 
   #noteOutage(fault: string, awaited: string): void {
     if (this.#history.isEnded) return
-    const waited = `wait ${inSeconds(this.#faultTimeout)} for the cluster`
+    const waited = `wait ${formatAsSeconds(this.#faultTimeout)} for the cluster`
     this.#outcome.outage = { after: fault, waited, awaited: `still waiting for ${awaited}` }
   }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { History, type Outcome } from "../../../wire/recorder/history.ts"
+import { HistoryRecorder, type RecordedOutcome } from "../../../wire/recorder/history.ts"
 import { liveSystems, selectRules } from "../catalog.ts"
 import { kafkaLiveProperties } from "./kafka/properties.ts"
 import { createConcurrentResults } from "./results.ts"
@@ -7,8 +7,8 @@ import { createConcurrentResults } from "./results.ts"
 const partition = "quorate-test-0a1b2c3d-1t-0"
 
 /** Twelve writes with this outcome, each followed by a read, and then a final read that lacks the last `lost` records. */
-async function resultsAfter(outcomeAt: (offset: number) => Outcome, lost = 0) {
-  const history = new History("kafka", {})
+async function resultsAfter(outcomeAt: (offset: number) => RecordedOutcome, lost = 0) {
+  const history = new HistoryRecorder("kafka", {})
   const records: (readonly [number, string])[] = []
   const read = (fields: object, shown = records) =>
     history.record(2, "fetch", { partition, offset: 0, ...fields }, async () => ({ type: "ok", records: shown }))

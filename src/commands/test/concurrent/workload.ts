@@ -1,10 +1,10 @@
-import type { History } from "../../../wire/recorder/history.ts"
+import type { HistoryRecorder } from "../../../wire/recorder/history.ts"
 import type { LeaderAddress } from "../options.ts"
 import type { PhaseDeadline } from "./deadline.ts"
 
 /** What the clients of the second phase get. */
 export interface WorkloadContext {
-  readonly history: History
+  readonly history: HistoryRecorder
   readonly seed: number
   readonly hasFaults: boolean
   /** In milliseconds. */

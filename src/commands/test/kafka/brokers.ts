@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { Connection } from "../../../wire/kafka/connection.ts"
+import { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import { type Api, apis } from "../../../wire/kafka/messages.ts"
-import { commonVersions, type Offered } from "../../../wire/kafka/negotiation.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import { addressText } from "../../../wire/url.ts"
+import { commonVersions, type OfferedVersions } from "../../../wire/kafka/negotiation.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import { formatAddress } from "../../../wire/url.ts"
 import type { VersionUse } from "../report.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { BlockedError, MissingResponseError } from "../server.ts"
@@ -48,7 +48,7 @@ export class TestedBrokers {
   readonly throttled = new Set<Api>()
   readonly prejoinedGroups: PrejoinedGroupPool = new PrejoinedGroupPool(this)
   readonly #reach: TestConnectOptions
-  readonly #offered: Offered
+  readonly #offered: OfferedVersions
   readonly #used = new Map<Api, Set<number>>()
   #links = 0
 
@@ -76,16 +76,16 @@ export class TestedBrokers {
   }
 
   /** Tries again for a while if a limit on connections may be in the way. Throws `BlockedError` or `MissingResponseError`. */
-  async connect(broker: number, isOver: () => boolean = () => false): Promise<Connection> {
+  async connect(broker: number, isOver: () => boolean = () => false): Promise<KafkaConnection> {
     const address = this.addresses.get(broker)
     if (address === undefined)
       throw new MissingResponseError(`the response names broker ${broker}, which the cluster does not have`)
     const end = performance.now() + this.timeout / 4
     for (;;) {
-      const opened = await Connection.open(address, this.#reach).catch(asTrouble)
-      if (!(opened instanceof Trouble)) return opened
+      const opened = await KafkaConnection.open(address, this.#reach).catch(asConnectionError)
+      if (!(opened instanceof ConnectionError)) return opened
       const limit = ["closedByServer", "timedOut"].includes(opened.kind) ? this.#connectionLimit() : undefined
-      if (limit === undefined) throw new MissingResponseError(`${addressText(address)}: ${opened.message}`)
+      if (limit === undefined) throw new MissingResponseError(`${formatAddress(address)}: ${opened.message}`)
       this.isConnectionLimited = true
       this.limiter.halve()
       this.constraints.notes.add(`The test reduced its parallel runs, because ${limit}`)
@@ -102,7 +102,7 @@ export class TestedBrokers {
   }
 
   /** Whether the next request will arrive well before the login ends, and before the broker calls the connection idle. */
-  isFresh({ isOpen, loginAge, idleTime }: Connection): boolean {
+  isFresh({ isOpen, loginAge, idleTime }: KafkaConnection): boolean {
     return (
       isOpen &&
       loginAge < 0.5 &&

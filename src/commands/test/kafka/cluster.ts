@@ -1,7 +1,7 @@
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { KafkaCapabilities } from "../../../oracle/strict/kafka/state.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { Garbled } from "../../../wire/garbled.ts"
+import { DecodeError } from "../../../wire/garbled.ts"
 import { KafkaWorkload } from "../concurrent/kafka/index.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { MissingResponseError, type TestedServer, type TestRunClient } from "../server.ts"
@@ -65,7 +65,7 @@ export function createClient(link: KafkaRunLink): TestRunClient {
         const answer = (await calls[f as keyof KafkaCalls](request as never)) as ExchangeFields
         return { answer, via: link.via, surplus: link.surplus }
       } catch (error) {
-        if (error instanceof Garbled)
+        if (error instanceof DecodeError)
           throw new MissingResponseError(`${link.via ?? link.lastSent}: ${error.message}`, link.lastSent)
         throw error instanceof MissingResponseError ? new MissingResponseError(error.message, link.lastSent) : error
       }

@@ -1,13 +1,13 @@
 import { printable } from "../../../oracle/strict/core/text.ts"
 import { QuorateError } from "../../../support/errors.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { addressesOf, refuseStrangers } from "../../../wire/kafka/addresses.ts"
-import { bootstrap, type Greeting } from "../../../wire/kafka/bootstrap.ts"
-import { deniedAmong, type Visibility, visibilityOn } from "../../../wire/kafka/hidden-topics.ts"
-import type { Answers } from "../../../wire/kafka/messages.ts"
-import type { Offered } from "../../../wire/kafka/negotiation.ts"
-import { asTrouble } from "../../../wire/trouble.ts"
-import { addressText } from "../../../wire/url.ts"
+import { requireOneCluster, resolveAddresses } from "../../../wire/kafka/addresses.ts"
+import { type BootstrapResult, bootstrap } from "../../../wire/kafka/bootstrap.ts"
+import { checkTopicVisibility, findDeniedTopics, type TopicVisibility } from "../../../wire/kafka/hidden-topics.ts"
+import type { KafkaResponses } from "../../../wire/kafka/messages.ts"
+import type { OfferedVersions } from "../../../wire/kafka/negotiation.ts"
+import { asConnectionError } from "../../../wire/trouble.ts"
+import { formatAddress } from "../../../wire/url.ts"
 import { ownPrefix } from "../options.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { describeMissingPermission } from "./terms/refusals.ts"
@@ -16,7 +16,7 @@ import { describeMissingPermission } from "./terms/refusals.ts"
 export interface DiscoveredCluster {
   /** By the id of the broker. */
   readonly addresses: ReadonlyMap<number, Address>
-  readonly offered: Offered
+  readonly offered: OfferedVersions
   readonly hasAuthorizer: boolean
 }
 
@@ -26,15 +26,15 @@ export async function discoverCluster(
   reach: TestConnectOptions,
 ): Promise<DiscoveredCluster> {
   const greetings = await Promise.all(given.map((address) => probeBroker(address, reach)))
-  refuseStrangers(greetings)
-  const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [Greeting & Visibility]
+  requireOneCluster(greetings)
+  const [{ connection, metadata, hasAuthorizer, gap }] = greetings as [BootstrapResult & TopicVisibility]
   if (!reach.allowShared) refuseShared(metadata, gap)
 
-  const { addresses, missing } = addressesOf(metadata.brokers, given, reach.allowAdvertised)
+  const { addresses, missing } = resolveAddresses(metadata.brokers, given, reach.allowAdvertised)
   if (missing.length > 0)
     throw new QuorateError(
       "USAGE",
-      `the cluster has brokers at addresses that the URL does not name: ${printable(missing.map(addressText).join(","))}\n` +
+      `the cluster has brokers at addresses that the URL does not name: ${printable(missing.map(formatAddress).join(","))}\n` +
         "The test needs all brokers. Add them to the URL with commas, or pass --allow-advertised.",
     )
   const advertised = [...addresses.values()].filter((address) => !given.includes(address))
@@ -42,23 +42,23 @@ export async function discoverCluster(
   return { addresses, offered: connection.offered, hasAuthorizer }
 }
 
-async function probeBroker(address: Address, reach: TestConnectOptions): Promise<Greeting & Visibility> {
+async function probeBroker(address: Address, reach: TestConnectOptions): Promise<BootstrapResult & TopicVisibility> {
   const greeting = await bootstrap(address, { ...reach, listsTopics: !reach.allowShared }).catch((error) => {
-    throw new QuorateError("UNREACHABLE", printable(`${addressText(address)}: ${asTrouble(error).message}`))
+    throw new QuorateError("UNREACHABLE", printable(`${formatAddress(address)}: ${asConnectionError(error).message}`))
   })
-  const denied = await deniedAmong(greeting.connection, [reach.prefix])
-  const visibility = await visibilityOn(greeting.connection)
+  const denied = await findDeniedTopics(greeting.connection, [reach.prefix])
+  const visibility = await checkTopicVisibility(greeting.connection)
   greeting.connection.close()
   if (denied.length === 0) return { ...greeting, ...visibility }
   throw new QuorateError(
     "UNREACHABLE",
-    `${addressText(address)}: ${describeMissingPermission("Describe", "topics")}\n` +
+    `${formatAddress(address)}: ${describeMissingPermission("Describe", "topics")}\n` +
       `Allow all operations on the topics, groups and transactional ids with the prefix ${ownPrefix}, and DescribeConfigs on the cluster.`,
   )
 }
 
 /** Topics of other tests do not count, so that several can run at once. */
-function refuseShared({ topics }: Answers["Metadata"], gap: string | undefined): void {
+function refuseShared({ topics }: KafkaResponses["Metadata"], gap: string | undefined): void {
   const foreign = topics
     .filter(({ isInternal }) => !isInternal)
     .map(({ name }) => name ?? "")

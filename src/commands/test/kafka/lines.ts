@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { Connection } from "../../../wire/kafka/connection.ts"
+import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import { BlockedError, MissingResponseError, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"
 import { below } from "./terms/settings.ts"
@@ -14,8 +14,8 @@ export class ConnectionPool {
   readonly #brokers: TestedBrokers
   readonly #isOver: () => boolean
   readonly #start = performance.now()
-  readonly #current = new Map<string, Connection>()
-  readonly #all: Connection[] = []
+  readonly #current = new Map<string, KafkaConnection>()
+  readonly #all: KafkaConnection[] = []
 
   constructor(brokers: TestedBrokers, isOver: () => boolean) {
     this.#brokers = brokers
@@ -23,7 +23,7 @@ export class ConnectionPool {
   }
 
   /** A connection on which the broker will read the next request. */
-  async to(broker: number, channel: string): Promise<Connection> {
+  async to(broker: number, channel: string): Promise<KafkaConnection> {
     const key = `${broker} ${channel}`
     const known = this.#current.get(key)
     if (known !== undefined) await this.#obey(known)
@@ -41,8 +41,8 @@ export class ConnectionPool {
   }
 
   /** Why a request got no response. `sent` names it. */
-  explainNoResponse(connection: Connection, sent: string): BlockedError | MissingResponseError {
-    const { kind, message = "no response" } = connection.trouble ?? {}
+  explainNoResponse(connection: KafkaConnection, sent: string): BlockedError | MissingResponseError {
+    const { kind, message = "no response" } = connection.failure ?? {}
     let exemption: BlockedError | undefined
     if (kind === "timedOut") exemption = this.throttling
     else if (kind === "closedByServer") exemption = this.#closing(connection)
@@ -53,7 +53,7 @@ export class ConnectionPool {
     for (const connection of this.#all) connection.close()
   }
 
-  #closing({ loginAge, idleTime }: Connection): BlockedError | undefined {
+  #closing({ loginAge, idleTime }: KafkaConnection): BlockedError | undefined {
     if (loginAge >= 1)
       return new BlockedError("the SASL session expired while the request was in flight (connections.max.reauth.ms)")
     const { settings } = this.#brokers.constraints
@@ -65,7 +65,7 @@ export class ConnectionPool {
     )
   }
 
-  async #obey(connection: Connection): Promise<void> {
+  async #obey(connection: KafkaConnection): Promise<void> {
     if (this.waited + connection.throttleTime > maxThrottleTimeouts * this.#brokers.timeout)
       throw new BlockedError(`a quota throttles the client for more than ${maxThrottleTimeouts} times --timeout`)
     this.waited += connection.throttleTime

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { StrictResponse as Found } from "../../../oracle/strict/core/exchange.ts"
-import type { Connection } from "../../../wire/kafka/connection.ts"
+import type { KafkaConnection } from "../../../wire/kafka/connection.ts"
 import { throttleTimeIn } from "../../../wire/kafka/connection.ts"
-import { type Answers, type Api, only, type Requests } from "../../../wire/kafka/messages.ts"
+import { type Api, type KafkaRequests, type KafkaResponses, only } from "../../../wire/kafka/messages.ts"
 import { BlockedError, NotOfferedError, retryBackoff, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"
 import { ConnectionPool } from "./lines.ts"
@@ -127,9 +127,9 @@ export class KafkaRunLink {
   async call<A extends Api>(
     broker: number,
     api: A,
-    request: Requests[A],
+    request: KafkaRequests[A],
     sendOptions: KafkaSendOptions = {},
-  ): Promise<Answers[A]> {
+  ): Promise<KafkaResponses[A]> {
     if (this.#isOver()) throw new TestStoppedError()
     const version = this.version(api, sendOptions)
     const connection = await this.connection(broker, sendOptions.channel)
@@ -163,7 +163,7 @@ export class KafkaRunLink {
     if (isAuxiliary !== true) this.via = this.lastSent
   }
 
-  connection(broker: number, channel = ""): Promise<Connection> {
+  connection(broker: number, channel = ""): Promise<KafkaConnection> {
     return this.lines.to(broker, channel)
   }
 

@@ -1,4 +1,4 @@
-import { Garbled } from "../../../wire/garbled.ts"
+import { DecodeError } from "../../../wire/garbled.ts"
 import { only } from "../../../wire/kafka/messages.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../server.ts"
 import type { TestedBrokers } from "./brokers.ts"
@@ -17,7 +17,7 @@ async function attempt<Result>({ brokers }: KafkaRunLink, work: () => Promise<Re
   try {
     return await work()
   } catch (error) {
-    if (error instanceof MissingResponseError || error instanceof Garbled) brokers.isRemovalStuck = true
+    if (error instanceof MissingResponseError || error instanceof DecodeError) brokers.isRemovalStuck = true
     else if (![BlockedError, NotOfferedError, TestStoppedError].some((kind) => error instanceof kind)) throw error
     return undefined
   }

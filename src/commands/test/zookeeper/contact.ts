@@ -1,9 +1,9 @@
 import { printable } from "../../../oracle/strict/core/text.ts"
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import { QuorateError } from "../../../support/errors.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import { addressText } from "../../../wire/url.ts"
-import { type Request, requests } from "../../../wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import { formatAddress } from "../../../wire/url.ts"
+import { requests, type ZooKeeperWireRequest } from "../../../wire/zookeeper/requests.ts"
 import { ownPrefix } from "../options.ts"
 import { closeSession, type EnsembleDialer } from "./dialer.ts"
 import type { TestRootNodes } from "./roots.ts"
@@ -26,25 +26,26 @@ export async function discoverEnsemble(
     return await probeCapabilities(dialer, roots)
   } catch (error) {
     const leftovers = await roots.close()
-    if (!(error instanceof Trouble)) throw error
+    if (!(error instanceof ConnectionError)) throw error
     const left = leftovers.length === 0 ? "" : `. The node ${leftovers.join(", ")} may be left`
     throw new QuorateError(
       "UNREACHABLE",
-      `${dialer.addresses.map(addressText).join(",")}: ${printable(error.message)}${left}`,
+      `${dialer.addresses.map(formatAddress).join(",")}: ${printable(error.message)}${left}`,
     )
   }
 }
 
 async function checkReachable(dialer: EnsembleDialer, server: number): Promise<void> {
-  const connected = await dialer.newSession(server).catch(asTrouble)
-  if (!(connected instanceof Trouble)) return closeSession(connected.connection)
-  const address = dialer.addresses.map(addressText)[server]
+  const connected = await dialer.newSession(server).catch(asConnectionError)
+  if (!(connected instanceof ConnectionError)) return closeSession(connected.connection)
+  const address = dialer.addresses.map(formatAddress)[server]
   throw new QuorateError("UNREACHABLE", `cannot open a session at ${address}: ${printable(connected.message)}`)
 }
 
 async function refuseShared(roots: TestRootNodes, path: string, allowShared: boolean): Promise<void> {
   const first = await roots.call({ f: "sync", path })
-  if (first.error === "SessionClosedRequireAuth") throw new Trouble("denied", `${configuredCauses.get(first.error)}`)
+  if (first.error === "SessionClosedRequireAuth")
+    throw new ConnectionError("denied", `${configuredCauses.get(first.error)}`)
   const { error, children = [] } = await roots.call({ f: "children", path })
   if (error === "NoNode" && path !== "/")
     throw new QuorateError("USAGE", `the node ${path} of the URL does not exist. Create it first`)
@@ -72,12 +73,12 @@ async function probeCapabilities(dialer: EnsembleDialer, roots: TestRootNodes): 
       "USAGE",
       `the server refuses to create the node ${path}: ${[error, configuredCauses.get(error)].filter(Boolean).join(", because ")}`,
     )
-  const isOffered = async (request: Request, isWatch = false): Promise<boolean> => {
+  const isOffered = async (request: ZooKeeperWireRequest, isWatch = false): Promise<boolean> => {
     const { connection } = await dialer.newSession(0)
-    const reply = await connection.send(request).catch(asTrouble)
+    const reply = await connection.send(request).catch(asConnectionError)
     await closeSession(connection)
     // A response that cannot be read is a finding of the runs.
-    if (reply instanceof Trouble) return reply.kind === "garbled"
+    if (reply instanceof ConnectionError) return reply.kind === "garbled"
     // WatchManagerOptimized has no persistent watches, and throws.
     const isOptimized = isWatch && reply.error === "MarshallingError"
     dialer.hasOptimizedWatches ||= isOptimized

@@ -1,7 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import type { Address } from "../../../wire/dial.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import { Connection, type Listener, newTicket, type Ticket } from "../../../wire/zookeeper/connection.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import {
+  newSessionCredentials,
+  type SessionCredentials,
+  ZooKeeperConnection,
+  type ZooKeeperConnectionListener,
+} from "../../../wire/zookeeper/connection.ts"
 import { requests } from "../../../wire/zookeeper/requests.ts"
 import type { TestConnectOptions } from "../server.ts"
 import { retryBackoff } from "../server.ts"
@@ -15,11 +20,11 @@ const sessionTimeout = 30_000
 const maxRuns = 12
 
 export interface SessionConnection {
-  readonly connection: Connection
-  readonly ticket: Ticket
+  readonly connection: ZooKeeperConnection
+  readonly ticket: SessionCredentials
 }
 
-/** Connects to the addresses of the URL, and to no other. Its methods throw `Trouble`. */
+/** Connects to the addresses of the URL, and to no other. Its methods throw `ConnectionError`. */
 export class EnsembleDialer {
   readonly addresses: readonly Address[]
   readonly reach: TestConnectOptions
@@ -37,12 +42,16 @@ export class EnsembleDialer {
   /** Connects, and sends one handshake. */
   async handshake(
     server: number,
-    ticket = newTicket(sessionTimeout),
+    ticket = newSessionCredentials(sessionTimeout),
     lastZxid = 0,
-    listener: Listener = {},
+    listener: ZooKeeperConnectionListener = {},
   ): Promise<SessionConnection | "expired"> {
     const { timeout, access } = this.reach
-    const connection = await Connection.open(this.addresses[server] as Address, { timeout, tls: access.tls }, listener)
+    const connection = await ZooKeeperConnection.open(
+      this.addresses[server] as Address,
+      { timeout, tls: access.tls },
+      listener,
+    )
     const granted = await connection.handshake(ticket, lastZxid)
     return granted === "expired" ? granted : { connection, ticket: granted }
   }
@@ -53,8 +62,8 @@ export class EnsembleDialer {
   ): Promise<SessionConnection | "expired"> {
     const end = performance.now() + this.reach.timeout / 2
     for (let pause = retryBackoff.first; ; pause = Math.min(2 * pause, retryBackoff.max)) {
-      const connected = await this.handshake(...greeting).catch(asTrouble)
-      if (!(connected instanceof Trouble)) return connected
+      const connected = await this.handshake(...greeting).catch(asConnectionError)
+      if (!(connected instanceof ConnectionError)) return connected
       if (connected.kind !== "closedByServer" || performance.now() > end) throw connected
       this.isConnectionLimited ||= greeting[1] === undefined
       if (this.isConnectionLimited) this.limiter.halve()
@@ -62,15 +71,15 @@ export class EnsembleDialer {
     }
   }
 
-  async newSession(server: number, listener?: Listener): Promise<SessionConnection> {
+  async newSession(server: number, listener?: ZooKeeperConnectionListener): Promise<SessionConnection> {
     const connected = await this.handshakeWithRetry(server, undefined, 0, listener)
-    if (connected === "expired") throw new Trouble("garbled", "the server reported a new session as expired")
+    if (connected === "expired") throw new ConnectionError("garbled", "the server reported a new session as expired")
     return connected
   }
 }
 
 /** Closes a session and its connection. Never throws. */
-export async function closeSession(connection: Connection): Promise<void> {
-  await connection.send(requests.close).catch(asTrouble)
+export async function closeSession(connection: ZooKeeperConnection): Promise<void> {
+  await connection.send(requests.close).catch(asConnectionError)
   connection.close()
 }

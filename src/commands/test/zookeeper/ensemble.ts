@@ -1,6 +1,6 @@
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
 import type { Address } from "../../../wire/dial.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import type { ConcurrentWorkload, WorkloadContext } from "../concurrent/workload.ts"
 import { ZooKeeperWorkload } from "../concurrent/zookeeper/index.ts"
 import type { VersionUse } from "../report.ts"
@@ -71,7 +71,7 @@ class Ensemble implements TestedServer<ZooKeeperCapabilities> {
   }
 
   async isAlive(): Promise<boolean> {
-    return !((await this.#roots.call({ f: "exists", path: "/" }).catch(asTrouble)) instanceof Trouble)
+    return !((await this.#roots.call({ f: "exists", path: "/" }).catch(asConnectionError)) instanceof ConnectionError)
   }
 
   /** Two requests have a second version, which has a 2 in its name. */

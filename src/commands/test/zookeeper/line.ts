@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import { without } from "../../../oracle/strict/zookeeper/events.ts"
 import type { StrictZooKeeperOperations } from "../../../oracle/strict/zookeeper/operations.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import type { Listener, Ticket } from "../../../wire/zookeeper/connection.ts"
-import { type Reply, type Request, requests } from "../../../wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import type { SessionCredentials, ZooKeeperConnectionListener } from "../../../wire/zookeeper/connection.ts"
+import { requests, type ZooKeeperWireReply, type ZooKeeperWireRequest } from "../../../wire/zookeeper/requests.ts"
 import { closeSession, type EnsembleDialer, type SessionConnection } from "./dialer.ts"
 import { createUpgradeRequest } from "./terms.ts"
 import { toModelPath } from "./translate.ts"
@@ -14,13 +14,13 @@ const maxEvents = 500
 /** The share of the time limit for which a session waits for a server that has already answered. */
 const afterAnswer = 1 / 20
 
-/** One session of a run, and all events that it has received. Its methods throw `Trouble`. */
+/** One session of a run, and all events that it has received. Its methods throw `ConnectionError`. */
 export class TestSession {
   /** The last zxid that it saw on its previous connection. */
   zxidAtCut = 0
   readonly #dialer: EnsembleDialer
   readonly #root: string
-  readonly #listener: Listener
+  readonly #listener: ZooKeeperConnectionListener
   #greeted: SessionConnection | undefined
   #server = 0
   #isClosed = false
@@ -41,7 +41,7 @@ export class TestSession {
     }
   }
 
-  get ticket(): Ticket | undefined {
+  get ticket(): SessionCredentials | undefined {
     return this.#greeted?.ticket
   }
 
@@ -56,7 +56,7 @@ export class TestSession {
     return !this.#isClosed && performance.now() - this.#cutAt > (2 * (this.ticket?.timeout ?? 0)) / 3
   }
 
-  async send(request: Request): Promise<Reply> {
+  async send(request: ZooKeeperWireRequest): Promise<ZooKeeperWireReply> {
     const reply = await (this.#greeted as SessionConnection).connection.send(request)
     this.#lastZxid = Math.max(this.#lastZxid, reply.zxid)
     this.#eventsBeforeAnswer = this.#events.length
@@ -67,7 +67,7 @@ export class TestSession {
    * ZooKeeper's leader answers a sync like a read, perhaps before it has applied a write that a follower has confirmed. The zxid
    * of its response shows that, and then the sync is sent again.
    */
-  async sync(lastWrite: number): Promise<Reply> {
+  async sync(lastWrite: number): Promise<ZooKeeperWireReply> {
     const isLate = this.#deadline()
     for (;;) {
       const reply = await this.send(requests.operation({ f: "sync", path: this.#root }))
@@ -107,7 +107,7 @@ export class TestSession {
     return connected
   }
 
-  async close(): Promise<Reply> {
+  async close(): Promise<ZooKeeperWireReply> {
     this.#isClosed = true
     return this.send(requests.close).finally(() => this.cut())
   }
@@ -116,8 +116,10 @@ export class TestSession {
   async end(): Promise<void> {
     if (this.#greeted === undefined || this.#isClosed) return
     const { connection, ticket } = this.#greeted
-    const last = connection.isOpen ? this.#greeted : await this.#dialer.handshake(this.#server, ticket).catch(asTrouble)
-    if (last !== "expired" && !(last instanceof Trouble)) await closeSession(last.connection)
+    const last = connection.isOpen
+      ? this.#greeted
+      : await this.#dialer.handshake(this.#server, ticket).catch(asConnectionError)
+    if (last !== "expired" && !(last instanceof ConnectionError)) await closeSession(last.connection)
   }
 
   #deadline(): () => boolean {

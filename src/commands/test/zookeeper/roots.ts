@@ -1,7 +1,7 @@
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
-import type { Connection } from "../../../wire/zookeeper/connection.ts"
-import type { Operation } from "../../../wire/zookeeper/operations.ts"
-import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
+import type { ZooKeeperConnection } from "../../../wire/zookeeper/connection.ts"
+import type { ZooKeeperWireOperation } from "../../../wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply } from "../../../wire/zookeeper/requests.ts"
 import { closeSession, type EnsembleDialer } from "./dialer.ts"
 
 /** No run makes more nodes below its root. A strange server can list children without end. */
@@ -16,7 +16,7 @@ export class TestRootNodes {
   readonly #prefix: string
   readonly #left = new Set<string>()
   #count = 0
-  #connection: Promise<Connection | Trouble> | undefined
+  #connection: Promise<ZooKeeperConnection | ConnectionError> | undefined
 
   constructor(dialer: EnsembleDialer, chroot: string) {
     this.#dialer = dialer
@@ -34,22 +34,22 @@ export class TestRootNodes {
     return root
   }
 
-  /** Throws `Trouble`. */
-  async create(root: string): Promise<Reply> {
+  /** Throws `ConnectionError`. */
+  async create(root: string): Promise<ZooKeeperWireReply> {
     const reply = await this.call({ f: "create", path: this.claim(root), value: "" })
     if (reply.error === "NoAuth") this.#left.delete(root)
     return reply
   }
 
-  /** Throws `Trouble`. */
-  async call(operation: Operation): Promise<Reply> {
+  /** Throws `ConnectionError`. */
+  async call(operation: ZooKeeperWireOperation): Promise<ZooKeeperWireReply> {
     const pending = this.#connection
     let connection = await pending
-    if (connection === undefined || connection instanceof Trouble || !connection.isOpen) {
+    if (connection === undefined || connection instanceof ConnectionError || !connection.isOpen) {
       if (this.#connection === pending) this.#connection = this.#connect()
-      connection = await (this.#connection as Promise<Connection | Trouble>)
+      connection = await (this.#connection as Promise<ZooKeeperConnection | ConnectionError>)
     }
-    if (connection instanceof Trouble) throw connection
+    if (connection instanceof ConnectionError) throw connection
     return connection.send(requests.operation(operation))
   }
 
@@ -57,14 +57,14 @@ export class TestRootNodes {
   async remove(root: string): Promise<void> {
     if (!this.#left.has(root)) return
     const limit = { nodes: maxNodes, end: performance.now() + this.#dialer.reach.timeout }
-    if ((await this.#removeTree(root, limit).catch(asTrouble)) === true) this.#left.delete(root)
+    if ((await this.#removeTree(root, limit).catch(asConnectionError)) === true) this.#left.delete(root)
   }
 
   /** Removes all roots, and returns those that are still there. */
   async close(): Promise<readonly string[]> {
     await Promise.all([...this.#left].map((root) => this.remove(root)))
     const connection = await this.#connection
-    if (connection !== undefined && !(connection instanceof Trouble)) await closeSession(connection)
+    if (connection !== undefined && !(connection instanceof ConnectionError)) await closeSession(connection)
     return [...this.#left]
   }
 
@@ -81,9 +81,9 @@ export class TestRootNodes {
   }
 
   /** Takes the first server that answers. */
-  async #connect(server = 0): Promise<Connection | Trouble> {
-    const connected = await this.#dialer.newSession(server).catch(asTrouble)
-    if (!(connected instanceof Trouble)) return connected.connection
+  async #connect(server = 0): Promise<ZooKeeperConnection | ConnectionError> {
+    const connected = await this.#dialer.newSession(server).catch(asConnectionError)
+    if (!(connected instanceof ConnectionError)) return connected.connection
     return server + 1 < this.#dialer.addresses.length ? this.#connect(server + 1) : connected
   }
 }

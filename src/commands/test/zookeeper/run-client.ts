@@ -1,11 +1,11 @@
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { StrictTreeOperation, StrictZooKeeperOperations } from "../../../oracle/strict/zookeeper/operations.ts"
 import type { ZooKeeperCapabilities } from "../../../oracle/strict/zookeeper/state.ts"
-import { asTrouble, Trouble } from "../../../wire/trouble.ts"
+import { asConnectionError, ConnectionError } from "../../../wire/trouble.ts"
 import { hex } from "../../../wire/zookeeper/answers.ts"
-import type { Ticket } from "../../../wire/zookeeper/connection.ts"
-import { type Forms, opcodeOf } from "../../../wire/zookeeper/operations.ts"
-import { type Reply, requests } from "../../../wire/zookeeper/requests.ts"
+import type { SessionCredentials } from "../../../wire/zookeeper/connection.ts"
+import { type OpcodeVariants, opcodeOf } from "../../../wire/zookeeper/operations.ts"
+import { requests, type ZooKeeperWireReply } from "../../../wire/zookeeper/requests.ts"
 import { BlockedError, MissingResponseError, type RuleViolation, type TestRunClient } from "../server.ts"
 import { closeSession, type EnsembleDialer } from "./dialer.ts"
 import { TestSession } from "./line.ts"
@@ -51,7 +51,7 @@ export class ZooKeeperRunClient implements TestRunClient {
       if (sent.via !== undefined) this.#used.add(sent.via)
       return sent
     } catch (error) {
-      const { kind, message } = asTrouble(error)
+      const { kind, message } = asConnectionError(error)
       if (kind === "closedByServer" && JSON.stringify(request).length > smallRequest)
         throw new BlockedError(
           "a server closes the connection on a large request (see jute.maxbuffer and largeRequestMaxBytes)",
@@ -115,7 +115,7 @@ export class ZooKeeperRunClient implements TestRunClient {
     return this.#lines.get(session) as TestSession
   }
 
-  #written(reply: Reply): Reply {
+  #written(reply: ZooKeeperWireReply): ZooKeeperWireReply {
     if (reply.error === undefined) this.#lastWrite = Math.max(this.#lastWrite, reply.zxid)
     return reply
   }
@@ -127,7 +127,7 @@ export class ZooKeeperRunClient implements TestRunClient {
   ): ReturnType<TestRunClient["send"]> {
     const { f } = operation
     const isOdd = age % 2 === 1
-    const forms: Forms = {
+    const forms: OpcodeVariants = {
       create2: this.#offer.create2 && isOdd && f === "create",
       getChildren2: this.#offer.getChildren2 && !isOdd,
     }
@@ -153,7 +153,7 @@ export class ZooKeeperRunClient implements TestRunClient {
     const path = toServerPath(this.#root, toModelPath)
     const operations = values.flatMap((value) => [{ f: "set", path, value } as const, { f: "get", path } as const])
     const replies = await Promise.all(operations.map((operation) => line.send(requests.operation(operation))))
-    const { zxid } = this.#written(replies.at(-2) as Reply)
+    const { zxid } = this.#written(replies.at(-2) as ZooKeeperWireReply)
     return (
       replies.find(({ error }) => error !== undefined) ?? { values: replies.flatMap(({ value }) => value ?? []), zxid }
     )
@@ -165,13 +165,17 @@ export class ZooKeeperRunClient implements TestRunClient {
     server,
     hasPassword,
   }: StrictZooKeeperOperations["resumeInVain"]["request"]): Promise<ExchangeFields> {
-    const ticket = this.#line(session).ticket as Ticket
+    const ticket = this.#line(session).ticket as SessionCredentials
     const password = hasPassword ? ticket.password : Buffer.from(ticket.password.map((byte) => ~byte))
-    const connected = await this.#dialer.handshake(server, { ...ticket, password }).catch(asTrouble)
+    const connected = await this.#dialer.handshake(server, { ...ticket, password }).catch(asConnectionError)
     if (connected === "expired") return { error: "SessionExpired" }
-    if (connected instanceof Trouble && connected.kind === "closedByServer" && !this.#dialer.isConnectionLimited)
+    if (
+      connected instanceof ConnectionError &&
+      connected.kind === "closedByServer" &&
+      !this.#dialer.isConnectionLimited
+    )
       return { error: "ConnectionLoss" }
-    if (connected instanceof Trouble) throw connected
+    if (connected instanceof ConnectionError) throw connected
     await closeSession(connected.connection)
     return { sameSession: connected.ticket.id === ticket.id }
   }

@@ -1,5 +1,5 @@
-import { asTrouble } from "../../../wire/trouble.ts"
-import { type Request, requests } from "../../../wire/zookeeper/requests.ts"
+import { asConnectionError } from "../../../wire/trouble.ts"
+import { requests, type ZooKeeperWireRequest } from "../../../wire/zookeeper/requests.ts"
 import { closeSession, type EnsembleDialer } from "./dialer.ts"
 
 export const staysLocal = "localSessionsEnabled without localSessionsUpgradingEnabled keeps a session on its server"
@@ -23,18 +23,18 @@ export const configuredCauses: ReadonlyMap<unknown, string> = new Map([
 export type SessionKind = "global" | "upgradable" | "local"
 
 /** Makes a session global, and changes nothing if the node exists. */
-export const createUpgradeRequest = (path: string): Request =>
+export const createUpgradeRequest = (path: string): ZooKeeperWireRequest =>
   requests.operation({ f: "create", path, value: "", ephemeral: true })
 
 /** ZooKeeper does not tell. But only the end of a global session takes a zxid. `path` must exist. Throws `Trouble`. */
 export async function probeSessionKind(dialer: EnsembleDialer, path: string): Promise<SessionKind> {
-  const endAfter = async (request: Request) => {
+  const endAfter = async (request: ZooKeeperWireRequest) => {
     const { connection } = await dialer.newSession(0)
     try {
       const { error, zxid } = await connection.send(request)
       return { error, takesZxid: (await connection.send(requests.close)).zxid > zxid }
     } catch (error) {
-      return { error: asTrouble(error).kind, takesZxid: false }
+      return { error: asConnectionError(error).kind, takesZxid: false }
     } finally {
       await closeSession(connection)
     }

@@ -1,8 +1,8 @@
 import type { ExchangeFields } from "../../../oracle/strict/core/pattern.ts"
 import type { StrictTreeOperation } from "../../../oracle/strict/zookeeper/operations.ts"
-import type { Result, Stat } from "../../../wire/zookeeper/answers.ts"
-import type { Operation as WireOperation } from "../../../wire/zookeeper/operations.ts"
-import type { Reply } from "../../../wire/zookeeper/requests.ts"
+import type { HexStat, ZooKeeperWireResult } from "../../../wire/zookeeper/answers.ts"
+import type { ZooKeeperWireOperation as WireOperation } from "../../../wire/zookeeper/operations.ts"
+import type { ZooKeeperWireReply } from "../../../wire/zookeeper/requests.ts"
 
 /** The path on the server for a path of the model. */
 export const toServerPath = (root: string, path: string): string => (path === "/" ? root : `${root}${path}`)
@@ -24,7 +24,7 @@ export function toWireOperation(root: string, operation: StrictTreeOperation): W
 export function toModelResponse(
   root: string,
   operation: StrictTreeOperation,
-  reply: Reply,
+  reply: ZooKeeperWireReply,
   ownerOf: (id: string) => number | string,
 ): ExchangeFields {
   const { zxid, error, errors, results, value, isNull = false, exists, children, stat } = reply
@@ -41,10 +41,10 @@ export function toModelResponse(
   }
 }
 
-const formatResult = ({ path, version }: Result): string =>
+const formatResult = ({ path, version }: ZooKeeperWireResult): string =>
   path === undefined && version !== undefined ? `version ${version}` : "ok"
 
-const statFields = (stat: Stat): ExchangeFields => ({
+const statFields = (stat: HexStat): ExchangeFields => ({
   ...stat,
   czxid: Number(stat.czxid),
   mzxid: Number(stat.mzxid),

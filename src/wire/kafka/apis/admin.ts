@@ -1,4 +1,4 @@
-import { array, bool, type Definitions, int8, int16, int32, string, structs, uuid } from "../fields.ts"
+import { type ApiDefinitions, array, bool, int8, int16, int32, string, structs, uuid } from "../fields.ts"
 import { error, text, timeoutMs } from "./common.ts"
 
 /** Requests that change settings, leaders and the quorum. */
@@ -11,7 +11,7 @@ export const adminApis = {
       resources: structs({ resourceType: int8, resourceName: string, configs: structs({ name: string, value: text }) }),
       validateOnly: bool,
     },
-    answer: { throttleTimeMs: int32, responses: structs({ ...error, resourceType: int8, resourceName: string }) },
+    response: { throttleTimeMs: int32, responses: structs({ ...error, resourceType: int8, resourceName: string }) },
   },
   IncrementalAlterConfigs: {
     key: 44,
@@ -25,7 +25,7 @@ export const adminApis = {
       }),
       validateOnly: bool,
     },
-    answer: { throttleTimeMs: int32, responses: structs({ ...error, resourceType: int8, resourceName: string }) },
+    response: { throttleTimeMs: int32, responses: structs({ ...error, resourceType: int8, resourceName: string }) },
   },
   ElectLeaders: {
     key: 43,
@@ -36,7 +36,7 @@ export const adminApis = {
       topicPartitions: structs({ topic: string, partitions: array(int32) }).nullable(),
       timeoutMs,
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16.since(1),
       replicaElectionResults: structs({ topic: string, partitionResult: structs({ partitionId: int32, ...error }) }),
@@ -54,7 +54,7 @@ export const adminApis = {
         partitions: structs({ partitionIndex: int32, replicas: array(int32).nullable() }),
       }),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       allowReplicationFactorChange: bool.since(1).or(true),
       ...error,
@@ -66,7 +66,7 @@ export const adminApis = {
     versions: [0, 0],
     flexibleSince: 0,
     request: { timeoutMs, topics: structs({ name: string, partitionIndexes: array(int32) }).nullable() },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       ...error,
       topics: structs({
@@ -85,6 +85,6 @@ export const adminApis = {
     versions: [0, 0],
     flexibleSince: 0,
     request: { clusterId: text, voterId: int32, voterDirectoryId: uuid },
-    answer: { throttleTimeMs: int32, ...error },
+    response: { throttleTimeMs: int32, ...error },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

@@ -1,4 +1,16 @@
-import { array, bool, type Definitions, int8, int16, int32, int64, string, structs, uint16, uuid } from "../fields.ts"
+import {
+  type ApiDefinitions,
+  array,
+  bool,
+  int8,
+  int16,
+  int32,
+  int64,
+  string,
+  structs,
+  uint16,
+  uuid,
+} from "../fields.ts"
 import { error, operations, text } from "./common.ts"
 
 const replicaStates = structs({
@@ -20,7 +32,7 @@ export const clusterApis = {
       endpointType: int8.since(1).or(1),
       includeFencedBrokers: bool.since(2),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       ...error,
       endpointType: int8.since(1).or(1),
@@ -39,7 +51,7 @@ export const clusterApis = {
       includeSynonyms: bool.since(1),
       includeDocumentation: bool.since(3),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       results: structs({
         ...error,
@@ -64,7 +76,7 @@ export const clusterApis = {
     versions: [0, 1],
     flexibleSince: 0,
     request: { resourceTypes: array(int8).since(1) },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16,
       configResources: structs({ resourceName: string, resourceType: int8.since(1).or(16) }),
@@ -75,7 +87,7 @@ export const clusterApis = {
     versions: [0, 2],
     flexibleSince: 0,
     request: { topics: structs({ topicName: string, partitions: structs({ partitionIndex: int32 }) }) },
-    answer: {
+    response: {
       errorCode: int16,
       errorMessage: text.since(2),
       topics: structs({
@@ -94,4 +106,4 @@ export const clusterApis = {
       nodes: structs({ nodeId: int32, listeners: structs({ name: string, host: string, port: uint16 }) }).since(2),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

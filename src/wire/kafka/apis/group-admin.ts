@@ -1,4 +1,16 @@
-import { array, bool, bytes, type Definitions, int8, int16, int32, string, struct, structs, uuid } from "../fields.ts"
+import {
+  type ApiDefinitions,
+  array,
+  bool,
+  bytes,
+  int8,
+  int16,
+  int32,
+  string,
+  struct,
+  structs,
+  uuid,
+} from "../fields.ts"
 import { error, operations, text } from "./common.ts"
 
 const describedAssignment = struct({
@@ -12,7 +24,7 @@ export const groupAdminApis = {
     versions: [0, 5],
     flexibleSince: 3,
     request: { statesFilter: array(string).since(4), typesFilter: array(string).since(5) },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       errorCode: int16,
       groups: structs({
@@ -28,7 +40,7 @@ export const groupAdminApis = {
     versions: [0, 6],
     flexibleSince: 5,
     request: { groups: array(string), includeAuthorizedOperations: bool.since(3) },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       groups: structs({
         errorCode: int16,
@@ -54,7 +66,7 @@ export const groupAdminApis = {
     versions: [0, 1],
     flexibleSince: 0,
     request: { groupIds: array(string), includeAuthorizedOperations: bool },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       groups: structs({
         ...error,
@@ -85,9 +97,9 @@ export const groupAdminApis = {
     versions: [0, 3],
     flexibleSince: 2,
     request: { groupsNames: array(string) },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       results: structs({ groupId: string, errorCode: int16, errorMessage: text.since(3) }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

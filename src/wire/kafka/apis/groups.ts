@@ -1,4 +1,4 @@
-import { array, bool, bytes, type Definitions, int16, int32, string, struct, structs, uuid } from "../fields.ts"
+import { type ApiDefinitions, array, bool, bytes, int16, int32, string, struct, structs, uuid } from "../fields.ts"
 import { error, text } from "./common.ts"
 
 const topicPartitions = structs({ topicId: uuid, partitions: array(int32) })
@@ -19,7 +19,7 @@ export const groupApis = {
       protocols: structs({ name: string, metadata: bytes }),
       reason: text.since(8),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(2),
       errorCode: int16,
       generationId: int32.or(-1),
@@ -44,7 +44,7 @@ export const groupApis = {
       protocolName: text.since(5),
       assignments: structs({ memberId: string, assignment: bytes }),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       errorCode: int16,
       protocolType: text.since(5),
@@ -57,7 +57,7 @@ export const groupApis = {
     versions: [0, 4],
     flexibleSince: 4,
     request: { groupId: string, generationId: int32, memberId: string, groupInstanceId: text.since(3) },
-    answer: { throttleTimeMs: int32.since(1), errorCode: int16 },
+    response: { throttleTimeMs: int32.since(1), errorCode: int16 },
   },
   LeaveGroup: {
     key: 13,
@@ -68,7 +68,7 @@ export const groupApis = {
       memberId: string.until(2),
       members: structs({ memberId: string, groupInstanceId: text, reason: text.since(5) }).since(3),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       errorCode: int16,
       members: structs({ memberId: string, groupInstanceId: text, errorCode: int16 }).since(3),
@@ -90,7 +90,7 @@ export const groupApis = {
       serverAssignor: text,
       topicPartitions: topicPartitions.nullable(),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       ...error,
       memberId: text,
@@ -99,4 +99,4 @@ export const groupApis = {
       assignment: struct({ topicPartitions }).nullable(),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

@@ -1,4 +1,4 @@
-import { array, bytes, type Definitions, int16, int32, int64, string, structs } from "../fields.ts"
+import { type ApiDefinitions, array, bytes, int16, int32, int64, string, structs } from "../fields.ts"
 import { error, text } from "./common.ts"
 
 /** The first requests on a connection. */
@@ -13,7 +13,7 @@ export const handshakeApis = {
       clusterId: text.since(5),
       nodeId: int32.since(5).or(-1),
     },
-    answer: {
+    response: {
       errorCode: int16,
       apiKeys: structs({ apiKey: int16, minVersion: int16, maxVersion: int16 }),
       throttleTimeMs: int32.since(1),
@@ -27,13 +27,13 @@ export const handshakeApis = {
     versions: [0, 1],
     flexibleSince: Number.POSITIVE_INFINITY,
     request: { mechanism: string },
-    answer: { errorCode: int16, mechanisms: array(string) },
+    response: { errorCode: int16, mechanisms: array(string) },
   },
   SaslAuthenticate: {
     key: 36,
     versions: [0, 2],
     flexibleSince: 2,
     request: { authBytes: bytes },
-    answer: { ...error, authBytes: bytes, sessionLifetimeMs: int64.since(1) },
+    response: { ...error, authBytes: bytes, sessionLifetimeMs: int64.since(1) },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

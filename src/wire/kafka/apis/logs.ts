@@ -1,8 +1,8 @@
 import {
+  type ApiDefinitions,
   array,
   bigint,
   bytes,
-  type Definitions,
   int8,
   int16,
   int32,
@@ -29,7 +29,7 @@ export const logApis = {
         partitionData: structs({ index: int32, records: bytes.nullable() }),
       }),
     },
-    answer: {
+    response: {
       responses: structs({
         ...topicWithIdSince(13),
         partitionResponses: structs({
@@ -76,7 +76,7 @@ export const logApis = {
       }).since(7),
       rackId: string.since(11),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       errorCode: int16.since(7),
       sessionId: int32.since(7),
@@ -120,7 +120,7 @@ export const logApis = {
       }),
       timeoutMs: timeoutMs.since(10),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(2),
       topics: structs({
         name: string,
@@ -146,7 +146,7 @@ export const logApis = {
         partitions: structs({ partition: int32, currentLeaderEpoch: int32.since(2).or(-1), leaderEpoch: int32 }),
       }),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(2),
       topics: structs({
         topic: string,
@@ -167,7 +167,7 @@ export const logApis = {
       topics: structs({ name: string, partitions: structs({ partitionIndex: int32, offset: int64 }) }),
       timeoutMs,
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       topics: structs({
         name: string,
@@ -175,4 +175,4 @@ export const logApis = {
       }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

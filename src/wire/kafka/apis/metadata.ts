@@ -1,4 +1,4 @@
-import { array, bool, type Definitions, int8, int16, int32, string, struct, structs, uuid } from "../fields.ts"
+import { type ApiDefinitions, array, bool, int8, int16, int32, string, struct, structs, uuid } from "../fields.ts"
 import { error, operations, text } from "./common.ts"
 
 const cursor = struct({ topicName: string, partitionIndex: int32 }).nullable()
@@ -15,7 +15,7 @@ export const metadataApis = {
       includeClusterAuthorizedOperations: bool.since(8).until(10),
       includeTopicAuthorizedOperations: bool.since(8),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(3),
       brokers: structs({ nodeId: int32, host: string, port: int32, rack: text.since(1) }),
       clusterId: text.since(2),
@@ -45,7 +45,7 @@ export const metadataApis = {
     versions: [0, 6],
     flexibleSince: 3,
     request: { key: string.until(3), keyType: int8.since(1), coordinatorKeys: array(string).since(4) },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       errorCode: int16.until(3),
       errorMessage: text.since(1).until(3),
@@ -60,7 +60,7 @@ export const metadataApis = {
     versions: [0, 0],
     flexibleSince: 0,
     request: { topics: structs({ name: string }), responsePartitionLimit: int32.or(2000), cursor },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       topics: structs({
         errorCode: int16,
@@ -83,4 +83,4 @@ export const metadataApis = {
       nextCursor: cursor,
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

@@ -1,4 +1,4 @@
-import { array, bigint, bool, type Definitions, int16, int32, int64, string, structs } from "../fields.ts"
+import { type ApiDefinitions, array, bigint, bool, int16, int32, int64, string, structs } from "../fields.ts"
 import { text, topicWithIdSince } from "./common.ts"
 
 const fetchedOffsets = structs({
@@ -32,7 +32,7 @@ export const offsetApis = {
         }),
       }),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(3),
       topics: structs({ ...topicWithIdSince(10), partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
     },
@@ -54,7 +54,7 @@ export const offsetApis = {
       }).since(8),
       requireStable: bool.since(7),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(3),
       topics: structs({ name: string, partitions: fetchedOffsets }).until(7),
       errorCode: int16.since(2).until(7),
@@ -70,10 +70,10 @@ export const offsetApis = {
     versions: [0, 0],
     flexibleSince: Number.POSITIVE_INFINITY,
     request: { groupId: string, topics: structs({ name: string, partitions: structs({ partitionIndex: int32 }) }) },
-    answer: {
+    response: {
       errorCode: int16,
       throttleTimeMs: int32,
       topics: structs({ name: string, partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

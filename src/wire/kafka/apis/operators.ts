@@ -1,4 +1,4 @@
-import { array, bigint, bool, type Definitions, int8, int16, int32, int64, string, structs } from "../fields.ts"
+import { type ApiDefinitions, array, bigint, bool, int8, int16, int32, int64, string, structs } from "../fields.ts"
 import { error, text } from "./common.ts"
 
 const topics = structs({ name: string, partitionIndexes: array(int32) })
@@ -11,7 +11,7 @@ export const operatorApis = {
     versions: [0, 5],
     flexibleSince: 2,
     request: { topics: structs({ topic: string, partitions: array(int32) }).nullable() },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16.since(3),
       results: structs({
@@ -32,14 +32,14 @@ export const operatorApis = {
     versions: [0, 2],
     flexibleSince: 2,
     request: { dirs: structs({ path: string, topics: structs({ name: string, partitions: array(int32) }) }) },
-    answer: { throttleTimeMs: int32, results: structs({ topicName: string, partitions: partitionErrors }) },
+    response: { throttleTimeMs: int32, results: structs({ topicName: string, partitions: partitionErrors }) },
   },
   DescribeProducers: {
     key: 61,
     versions: [0, 0],
     flexibleSince: 0,
     request: { topics },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       topics: structs({
         name: string,
@@ -68,7 +68,7 @@ export const operatorApis = {
       durationFilter: int64.since(1).or(-1),
       transactionalIdPattern: text.since(2),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16,
       unknownStateFilters: array(string),
@@ -89,8 +89,8 @@ export const operatorApis = {
         transactionVersion: int8.since(2),
       }),
     },
-    answer: {
+    response: {
       markers: structs({ producerId: bigint, topics: structs({ name: string, partitions: partitionErrors }) }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

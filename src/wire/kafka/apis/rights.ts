@@ -1,4 +1,4 @@
-import { bool, type Definitions, float64, int8, int32, string, structs } from "../fields.ts"
+import { type ApiDefinitions, bool, float64, int8, int32, string, structs } from "../fields.ts"
 import { error, text } from "./common.ts"
 
 const acl = { principal: string, host: string, operation: int8, permissionType: int8 }
@@ -31,7 +31,7 @@ export const rightsApis = {
     versions: [0, 3],
     flexibleSince: 2,
     request: aclFilter,
-    answer: {
+    response: {
       throttleTimeMs: int32,
       ...error,
       resources: structs({ ...aclResource, acls: structs(acl) }),
@@ -44,14 +44,14 @@ export const rightsApis = {
     request: {
       creations: structs({ resourceType: int8, resourceName: string, resourcePatternType: int8.since(1), ...acl }),
     },
-    answer: { throttleTimeMs: int32, results: structs(error) },
+    response: { throttleTimeMs: int32, results: structs(error) },
   },
   DeleteAcls: {
     key: 31,
     versions: [0, 3],
     flexibleSince: 2,
     request: { filters: structs(aclFilter) },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       filterResults: structs({ ...error, matchingAcls: structs({ ...error, ...aclResource, ...acl }) }),
     },
@@ -61,7 +61,7 @@ export const rightsApis = {
     versions: [0, 1],
     flexibleSince: 1,
     request: { components: structs({ entityType: string, matchType: int8, match: text }), strict: bool },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       ...error,
       entries: structs({ entity, values: structs({ key: string, value: float64 }) }).nullable(),
@@ -75,6 +75,6 @@ export const rightsApis = {
       entries: structs({ entity, ops: structs({ key: string, value: float64, remove: bool }) }),
       validateOnly: bool,
     },
-    answer: { throttleTimeMs: int32, entries: structs({ ...error, entity }) },
+    response: { throttleTimeMs: int32, entries: structs({ ...error, entity }) },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

@@ -1,4 +1,4 @@
-import { array, bool, type Definitions, int8, int16, int32, string, structs, uuid } from "../fields.ts"
+import { type ApiDefinitions, array, bool, int8, int16, int32, string, structs, uuid } from "../fields.ts"
 import { error, text, timeoutMs } from "./common.ts"
 
 /** Requests that create, extend and delete topics. */
@@ -18,7 +18,7 @@ export const topicApis = {
       timeoutMs,
       validateOnly: bool.since(1),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(2),
       topics: structs({
         name: string,
@@ -42,16 +42,16 @@ export const topicApis = {
       timeoutMs,
       validateOnly: bool,
     },
-    answer: { throttleTimeMs: int32, results: structs({ name: string, ...error }) },
+    response: { throttleTimeMs: int32, results: structs({ name: string, ...error }) },
   },
   DeleteTopics: {
     key: 20,
     versions: [0, 6],
     flexibleSince: 4,
     request: { topics: structs({ name: text, topicId: uuid }).since(6), topicNames: array(string).until(5), timeoutMs },
-    answer: {
+    response: {
       throttleTimeMs: int32.since(1),
       responses: structs({ name: text, topicId: uuid.since(6), errorCode: int16, errorMessage: text.since(5) }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

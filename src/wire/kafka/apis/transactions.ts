@@ -1,4 +1,4 @@
-import { array, bigint, bool, type Definitions, int8, int16, int32, int64, string, structs } from "../fields.ts"
+import { type ApiDefinitions, array, bigint, bool, int8, int16, int32, int64, string, structs } from "../fields.ts"
 import { text, topicWithIdSince } from "./common.ts"
 
 const producer = { producerId: bigint, producerEpoch: int16.or(-1) }
@@ -20,7 +20,7 @@ export const transactionApis = {
       enable2Pc: bool.since(6),
       keepPreparedTxn: bool.since(6),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16,
       ...producer,
@@ -33,7 +33,7 @@ export const transactionApis = {
     versions: [0, 3],
     flexibleSince: 3,
     request: { transactionalId: string, ...producer, topics: structs({ name: string, partitions: array(int32) }) },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       resultsByTopic: structs({
         name: string,
@@ -46,7 +46,7 @@ export const transactionApis = {
     versions: [0, 4],
     flexibleSince: 3,
     request: { transactionalId: string, ...producer, groupId: string },
-    answer: { throttleTimeMs: int32, errorCode: int16 },
+    response: { throttleTimeMs: int32, errorCode: int16 },
   },
   TxnOffsetCommit: {
     key: 28,
@@ -69,7 +69,7 @@ export const transactionApis = {
         }),
       }),
     },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       topics: structs({ ...topicWithIdSince(6), partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
     },
@@ -79,7 +79,7 @@ export const transactionApis = {
     versions: [0, 5],
     flexibleSince: 3,
     request: { transactionalId: string, ...producer, committed: bool },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       errorCode: int16,
       producerId: bigint.since(5),
@@ -99,7 +99,7 @@ export const transactionApis = {
         transactionVersion: int8.since(2),
       }),
     },
-    answer: {
+    response: {
       markers: structs({
         producerId: bigint,
         topics: structs({ name: string, partitions: structs({ partitionIndex: int32, errorCode: int16 }) }),
@@ -111,7 +111,7 @@ export const transactionApis = {
     versions: [0, 0],
     flexibleSince: 0,
     request: { transactionalIds: array(string) },
-    answer: {
+    response: {
       throttleTimeMs: int32,
       transactionStates: structs({
         errorCode: int16,
@@ -124,4 +124,4 @@ export const transactionApis = {
       }),
     },
   },
-} as const satisfies Definitions
+} as const satisfies ApiDefinitions

@@ -4,7 +4,7 @@ export const compressions = ["none", "gzip", "snappy", "raw snappy", "lz4", "zst
 export type Compression = (typeof compressions)[number]
 
 /** Who an idempotent producer is, and the number of the first record of a batch. */
-export interface Sequence {
+export interface ProducerSequence {
   readonly id: bigint
   readonly epoch: number
   readonly sequence: number
@@ -21,7 +21,7 @@ export interface WireRecord {
 }
 
 /** Records that are stored and sent together. With magic 0 or 1, each message without compression is read as a batch. */
-export interface Batch {
+export interface WireBatch {
   /** The format: 2 since Kafka 0.11. */
   readonly magic: 0 | 1 | 2
   readonly firstOffset: number
@@ -33,7 +33,7 @@ export interface Batch {
   readonly maxTimestamp: number
   /** From this time on, the log cleaner may remove its tombstones or its marker (KIP-534). */
   readonly deleteHorizon?: number | undefined
-  readonly producer: Sequence
+  readonly producer: ProducerSequence
   /** `commit` and `abort` are the markers that end a transaction. Applications see neither them nor other `control` batches. */
   readonly kind: "plain" | "transactional" | "commit" | "abort" | "control"
   readonly records: readonly WireRecord[]
@@ -41,7 +41,7 @@ export interface Batch {
 
 type Content = Uint8Array | string | null
 
-export interface NewRecord {
+export interface NewWireRecord {
   readonly timestamp: number
   readonly key?: Content
   readonly value: Content
@@ -52,11 +52,11 @@ const bytesOf = (content: Content): Buffer | null =>
   content === null || Buffer.isBuffer(content) ? content : Buffer.from(content)
 
 /** The `maxTimestamp` of a batch with these records. */
-export const largestTime = (records: readonly Pick<NewRecord, "timestamp">[]): number =>
+export const largestTime = (records: readonly Pick<NewWireRecord, "timestamp">[]): number =>
   records.reduce((most, { timestamp }) => Math.max(most, timestamp), -1)
 
 /** A batch as a producer without an id makes it, except for the given fields. */
-export function newBatch(records: readonly NewRecord[], fields: Partial<Batch> = {}): Batch {
+export function newBatch(records: readonly NewWireRecord[], fields: Partial<WireBatch> = {}): WireBatch {
   const { firstOffset = 0 } = fields
   return {
     magic: 2,
@@ -80,4 +80,4 @@ export function newBatch(records: readonly NewRecord[], fields: Partial<Batch> =
 }
 
 /** Whether a batch holds records for applications. */
-export const isData = ({ kind }: Batch): boolean => kind === "plain" || kind === "transactional"
+export const isData = ({ kind }: WireBatch): boolean => kind === "plain" || kind === "transactional"

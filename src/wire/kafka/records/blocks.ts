@@ -1,4 +1,4 @@
-import { Garbled, type Room } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError } from "../../garbled.ts"
 
 /** Snappy, LZ4 and zstd put the lowest byte of a number first. */
 export function littleEndian(value: number, size: number): Buffer {
@@ -10,7 +10,7 @@ export function littleEndian(value: number, size: number): Buffer {
 const blockBytes = 2 ** 15
 
 /** Cuts bytes into pieces that fit into a block of each format. */
-export function blocksOf(bytes: Buffer): readonly Buffer[] {
+export function splitIntoBlocks(bytes: Buffer): readonly Buffer[] {
   const length = Math.ceil(bytes.length / blockBytes)
   return Array.from({ length }, (_, index) => bytes.subarray(index * blockBytes, (index + 1) * blockBytes))
 }
@@ -19,13 +19,13 @@ export function blocksOf(bytes: Buffer): readonly Buffer[] {
  * The output of snappy or LZ4, which consists of literal bytes and of copies of earlier output. We unpack both ourselves, because
  * `snappyjs` and `lz4js` trust the lengths in their input.
  */
-export class Unpacked {
-  readonly #room: Room
+export class DecompressionBuffer {
+  readonly #budget: DecodeBudget
   #bytes = Buffer.alloc(0)
   length = 0
 
-  constructor(room: Room) {
-    this.#room = room
+  constructor(budget: DecodeBudget) {
+    this.#budget = budget
   }
 
   add(literal: Buffer): void {
@@ -36,7 +36,7 @@ export class Unpacked {
   /** A copy may be longer than its distance, and then repeats itself. */
   copy(distance: number, count: number): void {
     if (distance < 1 || distance > this.length)
-      throw new Garbled(`a back-reference goes ${distance} back from byte ${this.length}`)
+      throw new DecodeError(`a back-reference goes ${distance} back from byte ${this.length}`)
     this.#makeRoom(count)
     for (const end = this.length + count; this.length < end; this.length += 1)
       this.#bytes[this.length] = Number(this.#bytes[this.length - distance])
@@ -47,7 +47,7 @@ export class Unpacked {
   }
 
   #makeRoom(count: number): void {
-    this.#room.take(count)
+    this.#budget.take(count)
     if (this.length + count > this.#bytes.length) this.#bytes = Buffer.concat([this.#bytes], 2 * this.length + count)
   }
 }

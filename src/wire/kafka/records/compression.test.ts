@@ -3,7 +3,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { damaged, readsOrIsGarbled } from "../../../../test/damage.ts"
 import { runs } from "../../../../test/thorough.ts"
-import { Room } from "../../garbled.ts"
+import { DecodeBudget } from "../../garbled.ts"
 import { type Compression, compressions } from "./batch.ts"
 import { littleEndian } from "./blocks.ts"
 import { codeOf, compress, decompress } from "./compression.ts"
@@ -12,7 +12,7 @@ import { loadZstd } from "./zstd.ts"
 await loadZstd()
 
 const unpack = (compression: Compression, bytes: Buffer): Buffer =>
-  decompress(codeOf(compression), bytes, new Room(1)).bytes
+  decompress(codeOf(compression), bytes, new DecodeBudget(1)).bytes
 
 const text = [0, 1, 2, 3, 4].map((index) => `record ${index} of a batch, ${"a".repeat(300)}`).join("")
 

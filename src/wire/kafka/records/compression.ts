@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from "node:zlib"
-import { Garbled, type Room, within } from "../../garbled.ts"
+import { type DecodeBudget, DecodeError, decodePart } from "../../garbled.ts"
 import { type Compression, compressions } from "./batch.ts"
 import { readLz4, writeLz4 } from "./lz4.ts"
 import { hasXerialFraming, readRawSnappy, readSnappy, writeRawSnappy, writeSnappy } from "./snappy.ts"
@@ -9,16 +9,16 @@ interface Codec {
   /** In the lowest three bits of the attributes. */
   readonly code: number
   readonly write: (bytes: Buffer) => Buffer
-  /** Throws `Garbled`, also in place of unpacking more than the room holds. */
-  readonly read: (bytes: Buffer, room: Room) => Buffer
+  /** Throws `DecodeError`, also in place of unpacking more than the room holds. */
+  readonly read: (bytes: Buffer, budget: DecodeBudget) => Buffer
 }
 
-function readGzip(bytes: Buffer, room: Room): Buffer {
+function readGzip(bytes: Buffer, budget: DecodeBudget): Buffer {
   try {
-    return room.keep(gunzipSync(bytes, { maxOutputLength: room.left + 1 }))
+    return budget.keep(gunzipSync(bytes, { maxOutputLength: budget.left + 1 }))
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    throw code === "ERR_BUFFER_TOO_LARGE" ? room.overflow() : new Garbled(message)
+    throw code === "ERR_BUFFER_TOO_LARGE" ? budget.overflow() : new DecodeError(message)
   }
 }
 
@@ -39,11 +39,11 @@ export const compress = (compression: Compression, bytes: Buffer): Buffer => cod
 export function decompress(
   attributes: number,
   packed: Buffer,
-  room: Room,
+  budget: DecodeBudget,
 ): { compression: Compression; bytes: Buffer } {
   const code = attributes & 7
   const named = compressions.find((name) => codeOf(name) === code)
-  if (named === undefined) throw new Garbled(`no compression has the code ${code}`)
+  if (named === undefined) throw new DecodeError(`no compression has the code ${code}`)
   const compression = named === "snappy" && !hasXerialFraming(packed) ? "raw snappy" : named
-  return { compression, bytes: within(compression, () => codecs[compression].read(packed, room)) }
+  return { compression, bytes: decodePart(compression, () => codecs[compression].read(packed, budget)) }
 }

@@ -1,29 +1,29 @@
 import { type ByteReader, ByteWriter } from "../../bytes.ts"
-import { Garbled } from "../../garbled.ts"
-import type { Batch } from "./batch.ts"
+import { DecodeError } from "../../garbled.ts"
+import type { WireBatch } from "./batch.ts"
 import { codeOf } from "./compression.ts"
 
 export const appendTime = 8
 
 /** The bits of the attributes that all formats share. */
-export function attributesOf({ compression, timestampType }: Batch): number {
+export function attributesOf({ compression, timestampType }: WireBatch): number {
   return codeOf(compression) | (timestampType === "append" ? appendTime : 0)
 }
 
-export const timestampTypeIn = (attributes: number): Batch["timestampType"] =>
+export const timestampTypeIn = (attributes: number): WireBatch["timestampType"] =>
   attributes & appendTime ? "append" : "create"
 
 /** In each format, an entry of a log begins with an offset and its length. */
-export function framed(offset: number, entry: Buffer): Buffer {
+export function frameEntry(offset: number, entry: Buffer): Buffer {
   return new ByteWriter().number("int64", offset).number("int32", entry.length).bytes(entry).done()
 }
 
 /** Reads a CRC, and returns all bytes after it if they have that CRC. */
-export function checked(from: ByteReader, checksum: (bytes: Buffer) => number): Buffer {
+export function readChecksummed(from: ByteReader, checksum: (bytes: Buffer) => number): Buffer {
   const stated = from.number("uint32")
   const bytes = from.bytes(from.left)
   const found = checksum(bytes)
-  if (found !== stated) throw new Garbled(`it states the CRC ${stated}, but its bytes have ${found}`)
+  if (found !== stated) throw new DecodeError(`it states the CRC ${stated}, but its bytes have ${found}`)
   return bytes
 }
 

@@ -1,6 +1,6 @@
 import { ByteReader } from "../../bytes.ts"
-import { Garbled, type Room } from "../../garbled.ts"
-import { blocksOf, littleEndian, Unpacked } from "./blocks.ts"
+import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 const magic = Buffer.from("04224d18", "hex")
 
@@ -15,7 +15,7 @@ const stored = 2 ** 31
 
 /** Writes a frame of stored blocks: valid, but no shorter. */
 export function writeLz4(bytes: Buffer): Buffer {
-  const blocks = blocksOf(bytes).flatMap((block) => [littleEndian(stored + block.length, 4), block])
+  const blocks = splitIntoBlocks(bytes).flatMap((block) => [littleEndian(stored + block.length, 4), block])
   return Buffer.concat([magic, descriptor, ...blocks, littleEndian(0, 4)])
 }
 
@@ -32,7 +32,7 @@ function readLength(from: ByteReader, start: number): number {
 }
 
 /** Literals and copies take turns, and a literal comes last. */
-function readBlock(from: ByteReader, to: Unpacked): void {
+function readBlock(from: ByteReader, to: DecompressionBuffer): void {
   while (from.left > 0) {
     const token = from.littleEndian(1)
     to.add(from.bytes(readLength(from, token >> 4)))
@@ -41,8 +41,8 @@ function readBlock(from: ByteReader, to: Unpacked): void {
 }
 
 /** Skips the checksums of the frame. The CRC of its batch covers the same bytes. */
-function readFrame(from: ByteReader, to: Unpacked): void {
-  if (!from.bytes(magic.length).equals(magic)) throw new Garbled("a frame does not begin with the magic number")
+function readFrame(from: ByteReader, to: DecompressionBuffer): void {
+  if (!from.bytes(magic.length).equals(magic)) throw new DecodeError("a frame does not begin with the magic number")
   const given = from.littleEndian(1)
   from.bytes(given & flags.contentSize ? 10 : 2) // the rest of the descriptor
   for (let length = from.littleEndian(4); length !== 0; length = from.littleEndian(4)) {
@@ -53,8 +53,8 @@ function readFrame(from: ByteReader, to: Unpacked): void {
   if (given & flags.contentChecksum) from.bytes(4)
 }
 
-export function readLz4(bytes: Buffer, room: Room): Buffer {
-  const to = new Unpacked(room)
+export function readLz4(bytes: Buffer, budget: DecodeBudget): Buffer {
+  const to = new DecompressionBuffer(budget)
   for (const from = new ByteReader(bytes); from.left > 0; ) readFrame(from, to)
   return to.done()
 }

@@ -1,6 +1,6 @@
 import { ByteReader } from "../../bytes.ts"
-import { Garbled, Room } from "../../garbled.ts"
-import type { Batch } from "./batch.ts"
+import { DecodeBudget, DecodeError } from "../../garbled.ts"
+import type { WireBatch } from "./batch.ts"
 import { codeOf, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"
 import { appendTime, timestampTypeIn } from "./frame.ts"
@@ -28,7 +28,7 @@ const unpackedMegabytesMax = 64
 const recordErrorsMax = 100_000
 
 /** A producer's batch, with what a broker reads before it looks at the records. */
-export interface Produced extends Pick<Batch, "kind" | "producer"> {
+export interface ProducedBatch extends Pick<WireBatch, "kind" | "producer"> {
   readonly bytes: Buffer
   readonly count: number
 }
@@ -45,10 +45,10 @@ function sizeAt(bytes: Buffer, start: number): number | "CORRUPT_MESSAGE" {
 }
 
 /** A request has exactly one whole batch for a partition. Bytes after it are dropped (ProduceRequest.validateRecords). */
-export function onlyBatch(
+export function readSingleBatch(
   bytes: Buffer,
   takesZstd: boolean,
-): Produced | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "UNSUPPORTED_COMPRESSION_TYPE" {
+): ProducedBatch | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "UNSUPPORTED_COMPRESSION_TYPE" {
   const size = sizeAt(bytes, 0)
   if (typeof size === "string") return size
   if (size < at.records || bytes[at.magic] !== 2) return "INVALID_RECORD"
@@ -63,26 +63,26 @@ export function onlyBatch(
 }
 
 /** The kind of the first batch, which a broker needs to authorize a request (RequestUtils.hasTransactionalRecords). */
-export function firstKind(bytes: Buffer): Batch["kind"] | "CORRUPT_MESSAGE" {
+export function firstKind(bytes: Buffer): WireBatch["kind"] | "CORRUPT_MESSAGE" {
   const size = sizeAt(bytes, 0)
   if (typeof size === "string") return size
   return size > 0 && bytes[at.magic] === 2 ? kindOf(bytes.readInt16BE(at.attributes), null) : "plain"
 }
 
 /** What the settings of a topic ask of a batch. */
-export interface Demands {
+export interface BatchConstraints {
   readonly bytesMax: number
   readonly needsKeys: boolean
   /** Null if the broker sets the times. */
   readonly times: readonly [earliest: number, latest: number] | null
 }
 
-export interface Accepted {
+export interface AcceptedBatch {
   readonly bytes: Buffer
   readonly maxTimestamp: number
 }
 
-export interface Rejection {
+export interface BatchRejection {
   readonly error: "MESSAGE_TOO_LARGE" | "CORRUPT_MESSAGE" | "INVALID_RECORD" | "INVALID_TIMESTAMP"
   /** The records at fault (KIP-467). */
   readonly recordErrors?: readonly RecordError[]
@@ -93,33 +93,38 @@ interface RecordError {
   readonly batchIndexErrorMessage: string
 }
 
-const invalid: Rejection = { error: "INVALID_RECORD" }
+const invalid: BatchRejection = { error: "INVALID_RECORD" }
 const lacksKey = "A record needs a key, because the topic is compacted"
 const hasWrongTime = "The timestamp does not fit the topic's message.timestamp settings"
 
 /** Checks a batch and each of its records without copying them (UnifiedLog.analyzeAndValidateRecords, LogValidator). */
-export function inspectBatch(batch: Produced, demands: Demands): Accepted | Rejection {
+export function inspectBatch(batch: ProducedBatch, constraints: BatchConstraints): AcceptedBatch | BatchRejection {
   const { bytes, count, kind, producer } = batch
   if (bytes.readBigInt64BE() !== 0n) return invalid
-  if (bytes.length > demands.bytesMax) return { error: "MESSAGE_TOO_LARGE" }
+  if (bytes.length > constraints.bytesMax) return { error: "MESSAGE_TOO_LARGE" }
   if (crc32c(bytes.subarray(at.attributes)) !== bytes.readUInt32BE(at.crc)) return { error: "CORRUPT_MESSAGE" }
   const isNumbered = producer.id < 0 ? kind === "plain" : producer.sequence >= 0
   if (count < 1 || count !== bytes.readInt32BE(at.lastDelta) + 1 || kind === "control" || !isNumbered) return invalid
   try {
-    return inspectRecords(batch, demands)
+    return inspectRecords(batch, constraints)
   } catch (error) {
-    if (error instanceof Garbled) return invalid
+    if (error instanceof DecodeError) return invalid
     throw error
   }
 }
 
-function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demands): Accepted | Rejection {
+function inspectRecords(
+  { bytes, count }: ProducedBatch,
+  { needsKeys, times }: BatchConstraints,
+): AcceptedBatch | BatchRejection {
   const attributes = bytes.readInt16BE(at.attributes)
   const claimsAppendTime = timestampTypeIn(attributes) === "append"
   const baseTime = Number(bytes.readBigInt64BE(claimsAppendTime ? at.maxTimestamp : at.firstTimestamp))
   const isWrong = (time: number): boolean =>
     times && time !== -1 ? time < times[0] || time > times[1] : claimsAppendTime
-  const from = new ByteReader(decompress(attributes, bytes.subarray(at.records), new Room(unpackedMegabytesMax)).bytes)
+  const from = new ByteReader(
+    decompress(attributes, bytes.subarray(at.records), new DecodeBudget(unpackedMegabytesMax)).bytes,
+  )
   const recordErrors: RecordError[] = []
   let maxTimestamp = -1
   let isInOrder = true
@@ -130,7 +135,7 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
     const delta = from.zigzag()
     const time = claimsAppendTime ? baseTime : baseTime + delta
     if (from.zigzag() !== batchIndex) isInOrder = false
-    const hasNullKey = skipsNull(from)
+    const hasNullKey = skipNullable(from)
     const fault = hasNullKey && needsKeys ? lacksKey : isWrong(time) && hasWrongTime
     if (fault && recordErrors.length < recordErrorsMax) recordErrors.push({ batchIndex, batchIndexErrorMessage: fault })
     maxTimestamp = Math.max(maxTimestamp, time)
@@ -140,38 +145,38 @@ function inspectRecords({ bytes, count }: Produced, { needsKeys, times }: Demand
   if (from.left > 0) return invalid
   return recordErrors.length > 0
     ? rejectionFor(recordErrors)
-    : { maxTimestamp, bytes: isInOrder ? bytes : renumbered(bytes) }
+    : { maxTimestamp, bytes: isInOrder ? bytes : renumber(bytes) }
 }
 
-function rejectionFor(recordErrors: readonly RecordError[]): Rejection {
+function rejectionFor(recordErrors: readonly RecordError[]): BatchRejection {
   const isAboutTime = recordErrors.some((one) => one.batchIndexErrorMessage === hasWrongTime)
   return { error: isAboutTime ? "INVALID_TIMESTAMP" : "INVALID_RECORD", recordErrors }
 }
 
 /** Some old clients give all records the same offset. Kafka repairs that only in a compressed batch. */
-function renumbered(bytes: Buffer): Buffer {
-  const batch = readRecordBatch(0, bytes.subarray(at.leaderEpoch), new Room(unpackedMegabytesMax))
+function renumber(bytes: Buffer): Buffer {
+  const batch = readRecordBatch(0, bytes.subarray(at.leaderEpoch), new DecodeBudget(unpackedMegabytesMax))
   const records = batch.records.map((record, offset) => ({ ...record, offset }))
   return batch.compression === "none" ? bytes : writeRecordBatch({ ...batch, records })
 }
 
 function skipValueAndHeaders(from: ByteReader): void {
-  skipsNull(from)
+  skipNullable(from)
   for (let headers = from.zigzag(); headers !== 0; headers -= 1) {
     from.skip(from.zigzag())
-    skipsNull(from)
+    skipNullable(from)
   }
 }
 
 /** Skips a key or a value, and returns whether it is null. */
-function skipsNull(from: ByteReader): boolean {
+function skipNullable(from: ByteReader): boolean {
   const length = from.zigzag()
   if (length !== -1) from.skip(length)
   return length === -1
 }
 
 /** A copy of a batch with the time that the broker gives it. */
-export function withTime(bytes: Buffer, maxTimestamp: number, type: Batch["timestampType"]): Buffer {
+export function withTime(bytes: Buffer, maxTimestamp: number, type: WireBatch["timestampType"]): Buffer {
   const copy = Buffer.from(bytes)
   const attributes = bytes.readInt16BE(at.attributes)
   const time = BigInt.asIntN(64, BigInt(maxTimestamp))

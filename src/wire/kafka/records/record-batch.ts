@@ -1,9 +1,9 @@
 import { ByteReader, ByteWriter, readAll } from "../../bytes.ts"
-import { type Room, within } from "../../garbled.ts"
-import type { Batch, WireRecord } from "./batch.ts"
+import { type DecodeBudget, decodePart } from "../../garbled.ts"
+import type { WireBatch, WireRecord } from "./batch.ts"
 import { compress, decompress } from "./compression.ts"
 import { crc32c } from "./crc32c.ts"
-import { attributesOf, bytesOrNull, checked, framed, timestampTypeIn } from "./frame.ts"
+import { attributesOf, bytesOrNull, frameEntry, readChecksummed, timestampTypeIn } from "./frame.ts"
 
 /** Bits in the attributes of a batch. */
 const transactional = 16
@@ -14,11 +14,11 @@ const kindBits = { plain: 0, transactional, commit: transactional | control, abo
 /** The key of a marker has a version and a type, of two bytes each. */
 const markerTypes = ["abort", "commit"] as const
 
-function keyOf({ kind }: Batch, { key }: WireRecord): Buffer | null {
+function keyOf({ kind }: WireBatch, { key }: WireRecord): Buffer | null {
   return kind === "abort" || kind === "commit" ? Buffer.of(0, 0, 0, markerTypes.indexOf(kind)) : key
 }
 
-export function kindOf(attributes: number, key: Buffer | null | undefined): Batch["kind"] {
+export function kindOf(attributes: number, key: Buffer | null | undefined): WireBatch["kind"] {
   if ((attributes & control) === 0) return attributes & transactional ? "transactional" : "plain"
   return (key && key.length >= 4 && markerTypes[key.readInt16BE(2)]) || "control"
 }
@@ -28,7 +28,7 @@ function writeBytes(to: ByteWriter, bytes: Buffer | null): void {
   if (bytes !== null) to.bytes(bytes)
 }
 
-function writeRecords(batch: Batch, firstTimestamp: number): Buffer {
+function writeRecords(batch: WireBatch, firstTimestamp: number): Buffer {
   const all = new ByteWriter()
   for (const record of batch.records) {
     const to = new ByteWriter()
@@ -48,7 +48,7 @@ function writeRecords(batch: Batch, firstTimestamp: number): Buffer {
 }
 
 /** Writes a batch with magic 2. */
-export function writeRecordBatch(batch: Batch): Buffer {
+export function writeRecordBatch(batch: WireBatch): Buffer {
   const firstTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? -1
   const body = new ByteWriter()
     .number("int16", attributesOf(batch) | kindBits[batch.kind] | (batch.deleteHorizon === undefined ? 0 : hasHorizon))
@@ -62,37 +62,41 @@ export function writeRecordBatch(batch: Batch): Buffer {
     .bytes(compress(batch.compression, writeRecords(batch, firstTimestamp)))
     .done()
   const head = new ByteWriter().number("int32", batch.leaderEpoch).number("int8", 2).number("uint32", crc32c(body))
-  return framed(batch.firstOffset, head.bytes(body).done())
+  return frameEntry(batch.firstOffset, head.bytes(body).done())
 }
 
-function readRecord(from: ByteReader, first: Pick<WireRecord, "offset" | "timestamp">, room: Room): WireRecord {
+function readRecord(
+  from: ByteReader,
+  first: Pick<WireRecord, "offset" | "timestamp">,
+  budget: DecodeBudget,
+): WireRecord {
   const readBytes = (): Buffer | null => bytesOrNull(from, from.zigzag())
   const readHeader = () => [from.bytes(from.zigzag()).toString("utf8"), readBytes()] as const
   from.number("int8") // attributes
   return {
     timestamp: first.timestamp + from.zigzag(),
     offset: first.offset + from.zigzag(),
-    key: within("key", readBytes),
-    value: within("value", readBytes),
-    headers: within("headers", () => room.list(from.zigzag(), readHeader)),
+    key: decodePart("key", readBytes),
+    value: decodePart("value", readBytes),
+    headers: decodePart("headers", () => budget.list(from.zigzag(), readHeader)),
   }
 }
 
 /** Reads the bytes that follow the offset and the length of a batch with magic 2. */
-export function readRecordBatch(firstOffset: number, entry: Buffer, room: Room): Batch {
+export function readRecordBatch(firstOffset: number, entry: Buffer, budget: DecodeBudget): WireBatch {
   const head = new ByteReader(entry)
   const leaderEpoch = head.number("int32")
   head.number("int8") // magic
-  const from = new ByteReader(checked(head, crc32c))
+  const from = new ByteReader(readChecksummed(head, crc32c))
   const attributes = from.number("int16")
   const lastOffset = firstOffset + from.number("int32")
   const first = { offset: firstOffset, timestamp: from.number("int64") }
   const maxTimestamp = from.number("int64")
   const producer = { id: from.bigint(), epoch: from.number("int16"), sequence: from.number("int32") }
   const count = from.number("int32")
-  const { compression, bytes } = decompress(attributes, from.bytes(from.left), room)
-  const readOne = (all: ByteReader): WireRecord => all.part(all.zigzag(), (one) => readRecord(one, first, room))
-  const records = within("records", () => readAll(bytes, (all) => room.list(count, () => readOne(all))))
+  const { compression, bytes } = decompress(attributes, from.bytes(from.left), budget)
+  const readOne = (all: ByteReader): WireRecord => all.part(all.zigzag(), (one) => readRecord(one, first, budget))
+  const records = decodePart("records", () => readAll(bytes, (all) => budget.list(count, () => readOne(all))))
   const timestampType = timestampTypeIn(attributes)
   return {
     magic: 2,

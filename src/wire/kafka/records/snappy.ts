@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter } from "../../bytes.ts"
-import { Garbled, type Room } from "../../garbled.ts"
-import { blocksOf, littleEndian, Unpacked } from "./blocks.ts"
+import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { DecompressionBuffer, littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 const xerialMagic = Buffer.from("\x82SNAPPY\0", "latin1")
 
@@ -12,7 +12,7 @@ export const hasXerialFraming = (bytes: Buffer): boolean => bytes.subarray(0, xe
 /** Writes only literals: valid, but no shorter. */
 export function writeRawSnappy(bytes: Buffer): Buffer {
   const to = new ByteWriter().varint(bytes.length)
-  for (const block of blocksOf(bytes))
+  for (const block of splitIntoBlocks(bytes))
     to.bytes(Buffer.of(longLiteral))
       .bytes(littleEndian(block.length - 1, 2))
       .bytes(block)
@@ -21,12 +21,12 @@ export function writeRawSnappy(bytes: Buffer): Buffer {
 
 export function writeSnappy(bytes: Buffer): Buffer {
   const to = new ByteWriter().bytes(xerialMagic).number("int32", 1).number("int32", 1) // version, oldest compatible version
-  for (const block of blocksOf(bytes).map(writeRawSnappy)) to.number("int32", block.length).bytes(block)
+  for (const block of splitIntoBlocks(bytes).map(writeRawSnappy)) to.number("int32", block.length).bytes(block)
   return to.done()
 }
 
 /** The lowest two bits of a tag say whether a literal or a copy follows. The other six hold a length. */
-function readElement(from: ByteReader, to: Unpacked): void {
+function readElement(from: ByteReader, to: DecompressionBuffer): void {
   const tag = from.littleEndian(1)
   const type = tag & 3
   const size = tag >> 2
@@ -35,22 +35,23 @@ function readElement(from: ByteReader, to: Unpacked): void {
   else to.copy(from.littleEndian(type === 2 ? 2 : 4), 1 + size)
 }
 
-function readBlock(from: ByteReader, to: Unpacked): void {
+function readBlock(from: ByteReader, to: DecompressionBuffer): void {
   const stated = from.varint()
   const start = to.length
   while (from.left > 0) readElement(from, to)
-  if (to.length - start !== stated) throw new Garbled(`a block states ${stated} bytes, but holds ${to.length - start}`)
+  if (to.length - start !== stated)
+    throw new DecodeError(`a block states ${stated} bytes, but holds ${to.length - start}`)
 }
 
-export function readRawSnappy(bytes: Buffer, room: Room): Buffer {
-  const to = new Unpacked(room)
+export function readRawSnappy(bytes: Buffer, budget: DecodeBudget): Buffer {
+  const to = new DecompressionBuffer(budget)
   readBlock(new ByteReader(bytes), to)
   return to.done()
 }
 
-export function readSnappy(bytes: Buffer, room: Room): Buffer {
+export function readSnappy(bytes: Buffer, budget: DecodeBudget): Buffer {
   const from = new ByteReader(bytes)
-  const to = new Unpacked(room)
+  const to = new DecompressionBuffer(budget)
   from.bytes(xerialMagic.length + 8) // two versions
   while (from.left > 0) from.part(from.number("int32"), (block) => readBlock(block, to))
   return to.done()

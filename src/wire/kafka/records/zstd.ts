@@ -1,6 +1,6 @@
 import { ZSTDDecoder } from "zstddec"
-import { Garbled, type Room } from "../../garbled.ts"
-import { blocksOf, littleEndian } from "./blocks.ts"
+import { type DecodeBudget, DecodeError } from "../../garbled.ts"
+import { littleEndian, splitIntoBlocks } from "./blocks.ts"
 
 /** The reference decoder, as WebAssembly. Node's zlib has zstd only from 22.15 on. */
 const decoder = new ZSTDDecoder()
@@ -22,13 +22,13 @@ const header = Buffer.from("28b52ffd0028", "hex")
 
 /** Writes a frame of raw blocks: valid, but no shorter. A block begins with its length, its type and whether it is the last. */
 export function writeZstd(bytes: Buffer): Buffer {
-  const blocks = blocksOf(bytes).flatMap((block) => [littleEndian(block.length << 3, 3), block])
+  const blocks = splitIntoBlocks(bytes).flatMap((block) => [littleEndian(block.length << 3, 3), block])
   return Buffer.concat([header, ...blocks, littleEndian(1, 3)])
 }
 
 /** The decoder reports each failure as an empty output. Kafka compresses no empty batch. */
-export function readZstd(bytes: Buffer, room: Room): Buffer {
-  const output = decoder.decode(bytes, room.left + 1)
-  if (output.length === 0) throw new Garbled(`the frame is broken, or ${room.overflow().message}`)
-  return room.keep(Buffer.from(output.buffer))
+export function readZstd(bytes: Buffer, budget: DecodeBudget): Buffer {
+  const output = decoder.decode(bytes, budget.left + 1)
+  if (output.length === 0) throw new DecodeError(`the frame is broken, or ${budget.overflow().message}`)
+  return budget.keep(Buffer.from(output.buffer))
 }

@@ -1,17 +1,17 @@
-import type { Outcome } from "../history.ts"
-import { type Partition, split } from "./calls/call.ts"
+import type { RecordedOutcome } from "../history.ts"
+import { splitPartitionName, type TopicPartitionName } from "./calls/call.ts"
 import { findCoordinator, type keyTypes } from "./calls/groups.ts"
-import { type Leaders, metadata } from "./calls/topics.ts"
-import type { KafkaClient, Result } from "./client.ts"
+import { metadata, type TopicLeaders } from "./calls/topics.ts"
+import type { KafkaCallResult, KafkaClient } from "./client.ts"
 
-type Send<Observed> = (server: number) => Promise<Outcome<Observed>>
+type Send<Observed> = (server: number) => Promise<RecordedOutcome<Observed>>
 
 /** Finds the leaders and the coordinators for a client. After a request that did not succeed, it looks them up again. */
-export class Router {
+export class KafkaRouter {
   readonly client: KafkaClient
   readonly #brokers: readonly number[]
   readonly #leaders = new Map<string, { readonly leader: number; readonly epoch: number }>()
-  readonly #doubted = new Set<Partition>()
+  readonly #stale = new Set<TopicPartitionName>()
   readonly #coordinators = new Map<string, number>()
   #turn = 0
 
@@ -27,24 +27,24 @@ export class Router {
   }
 
   /** Takes note of the leaders in a response to `metadata`. An old broker cannot undo what a newer one said. */
-  learn(answer: Result<Leaders>): void {
-    for (const { name, partitions } of answer.type === "ok" ? answer.topics : [])
+  learn(response: KafkaCallResult<TopicLeaders>): void {
+    for (const { name, partitions } of response.type === "ok" ? response.topics : [])
       for (const { partition, leader, epoch } of partitions) {
         const key = `${name}-${partition}`
         if (epoch >= (this.#leaders.get(key)?.epoch ?? epoch)) this.#leaders.set(key, { leader, epoch })
       }
   }
 
-  leaderOf(partition: Partition): number | undefined {
+  leaderOf(partition: TopicPartitionName): number | undefined {
     const leader = this.#leaders.get(partition)?.leader ?? -1
     return leader < 0 ? undefined : leader
   }
 
-  async atLeader<Observed>(partition: Partition, send: Send<Observed>): Promise<Outcome<Observed>> {
-    if (this.#doubted.delete(partition) || !this.#leaders.has(partition))
-      this.learn(await this.client.send(this.anyBroker(), metadata([split(partition)[0]])))
+  async atLeader<Observed>(partition: TopicPartitionName, send: Send<Observed>): Promise<RecordedOutcome<Observed>> {
+    if (this.#stale.delete(partition) || !this.#leaders.has(partition))
+      this.learn(await this.client.send(this.anyBroker(), metadata([splitPartitionName(partition)[0]])))
     const outcome = await send(this.leaderOf(partition) ?? this.anyBroker())
-    if (outcome.type !== "ok") this.#doubted.add(partition)
+    if (outcome.type !== "ok") this.#stale.add(partition)
     return outcome
   }
 
@@ -52,7 +52,7 @@ export class Router {
     type: keyof typeof keyTypes,
     key: string,
     send: Send<Observed>,
-  ): Promise<Outcome<Observed>> {
+  ): Promise<RecordedOutcome<Observed>> {
     const name = `${type} ${key}`
     const known = this.#coordinators.get(name)
     const found =

@@ -2,12 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { firstProtocol } from "../../kafka/apis/transactions.ts"
 import type { CallOptions } from "../../kafka/connection.ts"
 import type { Api } from "../../kafka/messages.ts"
-import type { Outcome } from "../history.ts"
-import type { Call, Partition } from "./calls/call.ts"
-import type { Position } from "./calls/logs.ts"
+import type { RecordedOutcome } from "../history.ts"
+import type { KafkaCall, TopicPartitionName } from "./calls/call.ts"
+import type { PartitionPosition } from "./calls/logs.ts"
 import { addGroup, addPartition, endTransaction, initProducer, sendOffset } from "./calls/transactions.ts"
 import { ProducerEpoch } from "./producer-epoch.ts"
-import type { Router } from "./router.ts"
+import type { KafkaRouter } from "./router.ts"
 
 /** For CONCURRENT_TRANSACTIONS, which lasts only until the previous transaction has its markers. */
 const retries = { count: 20, backoffMs: 50 }
@@ -18,16 +18,16 @@ const retries = { count: 20, backoffMs: 50 }
  * In the first protocol, a request that arrives late acts on the next transaction (KAFKA-17754). So after any failure this
  * producer is not ready until `init` has given it a new epoch.
  */
-export class TransactionalProducer {
-  readonly #router: Router
+export class RecordingTransactionalProducer {
+  readonly #router: KafkaRouter
   readonly #hasKip890: boolean
   readonly #timeout: number | undefined
-  readonly #added = new Set<Partition>()
+  readonly #added = new Set<TopicPartitionName>()
   #epoch: ProducerEpoch
   #isReady = false
   #hasBegun = false
 
-  constructor(router: Router, transactionalId: string, hasKip890: boolean, timeout?: number) {
+  constructor(router: KafkaRouter, transactionalId: string, hasKip890: boolean, timeout?: number) {
     this.#timeout = timeout
     this.#router = router
     this.#hasKip890 = hasKip890
@@ -44,15 +44,15 @@ export class TransactionalProducer {
   }
 
   /** Ends the transaction that this producer may have left open. */
-  async settle(): Promise<Outcome<unknown>> {
+  async settle(): Promise<RecordedOutcome<unknown>> {
     return this.#hasBegun ? this.#init() : { type: "ok" }
   }
 
-  async #init(): Promise<Outcome<unknown>> {
-    const answer = await this.#ask("record", initProducer(this.#epoch.instance.transactionalId, this.#timeout))
-    if (answer.type === "ok") this.#become(answer.producer)
-    this.#isReady = answer.type === "ok"
-    return answer
+  async #init(): Promise<RecordedOutcome<unknown>> {
+    const response = await this.#ask("record", initProducer(this.#epoch.instance.transactionalId, this.#timeout))
+    if (response.type === "ok") this.#become(response.producer)
+    this.#isReady = response.type === "ok"
+    return response
   }
 
   async begin(): Promise<void> {
@@ -61,16 +61,16 @@ export class TransactionalProducer {
     await this.#router.client.recordWork("begin", {}, async () => ({ type: "ok" }))
   }
 
-  async produce(partition: Partition, count: number, input?: Position): Promise<boolean> {
+  async produce(partition: TopicPartitionName, count: number, input?: PartitionPosition): Promise<boolean> {
     if (!this.#added.has(partition) && !(await this.#add(addPartition(this.#epoch.instance, partition)))) return false
     this.#added.add(partition)
     const { client } = this.#router
     const call = this.#inProtocol(this.#epoch.nextBatch(partition, client.newValues(count), { input }))
-    const answer = await this.#try(() => this.#router.atLeader(partition, (leader) => client.record(leader, call)))
-    return answer.type === "ok"
+    const response = await this.#try(() => this.#router.atLeader(partition, (leader) => client.record(leader, call)))
+    return response.type === "ok"
   }
 
-  async sendOffset(group: string, position: Position): Promise<boolean> {
+  async sendOffset(group: string, position: PartitionPosition): Promise<boolean> {
     if (!(await this.#add(addGroup(this.#epoch.instance, group)))) return false
     const call = this.#inProtocol(sendOffset(this.#epoch.instance, group, position))
     const send = (coordinator: number) => this.#router.client.record(coordinator, call)
@@ -78,9 +78,9 @@ export class TransactionalProducer {
   }
 
   async end(how: "commit" | "abort", options: CallOptions = {}): Promise<boolean> {
-    const answer = await this.#ask("record", { ...endTransaction(this.#epoch.instance, how), ...options })
-    if (answer.type === "ok" && this.#hasKip890) this.#become(answer.producer)
-    return answer.type === "ok"
+    const response = await this.#ask("record", { ...endTransaction(this.#epoch.instance, how), ...options })
+    if (response.type === "ok" && this.#hasKip890) this.#become(response.producer)
+    return response.type === "ok"
   }
 
   #become(producer: { readonly id: string; readonly epoch: number }): void {
@@ -88,27 +88,27 @@ export class TransactionalProducer {
   }
 
   /** With KIP-890, the brokers add partitions to a transaction by themselves. */
-  async #add<A extends Api, Observed>(call: Call<A, Observed>): Promise<boolean> {
+  async #add<A extends Api, Observed>(call: KafkaCall<A, Observed>): Promise<boolean> {
     return this.#hasKip890 || (await this.#ask("send", call)).type === "ok"
   }
 
-  #inProtocol<A extends Api, Observed>(call: Call<A, Observed>): Call<A, Observed> {
+  #inProtocol<A extends Api, Observed>(call: KafkaCall<A, Observed>): KafkaCall<A, Observed> {
     return this.#hasKip890 ? call : { ...call, maxVersion: firstProtocol[call.api] }
   }
 
-  #ask<A extends Api, Observed>(way: "record" | "send", call: Call<A, Observed>) {
+  #ask<A extends Api, Observed>(way: "record" | "send", call: KafkaCall<A, Observed>) {
     const send = (coordinator: number) => this.#router.client[way](coordinator, this.#inProtocol(call))
     return this.#try(() => this.#router.atCoordinator("transaction", this.#epoch.instance.transactionalId, send))
   }
 
   /** The coordinator refuses requests while it ends the transaction before. Such a request did nothing, so it is sent again. */
-  async #try<Observed>(send: () => Promise<Outcome<Observed>>): Promise<Outcome<Observed>> {
+  async #try<Observed>(send: () => Promise<RecordedOutcome<Observed>>): Promise<RecordedOutcome<Observed>> {
     for (let left = retries.count; ; left -= 1) {
-      const answer = await send()
-      if (answer.type === "ok") return answer
-      if (answer.error !== "CONCURRENT_TRANSACTIONS" || left === 0) {
+      const response = await send()
+      if (response.type === "ok") return response
+      if (response.error !== "CONCURRENT_TRANSACTIONS" || left === 0) {
         this.#isReady = false
-        return answer
+        return response
       }
       await sleep(retries.backoffMs)
     }

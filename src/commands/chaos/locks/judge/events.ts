@@ -1,9 +1,9 @@
-import type { EventsOf, LifeData, Stamped } from "../../core/events.ts"
+import type { EventsByKind, LifecycleEventData, StampedEvent } from "../../core/events.ts"
 import type { LockFault } from "../types.ts"
 
 /* What a run on ZooKeeper records. Everything in this folder is a pure function of these events. */
 
-export interface LockData extends LifeData {
+export interface LockEventData extends LifecycleEventData {
   /** A piece of work as the leader or lock holder. */
   report: { instance: string; token?: bigint | undefined }
   /** A request that the ensemble has handled, other than a ping. */
@@ -21,25 +21,25 @@ export interface LockData extends LifeData {
   session: { instance: string; timeout: number }
   /** A session has expired, or was closed. */
   sessionEnd: { instance: string }
-  fault: { fault: LockFault; says: string; lanes: readonly string[] }
+  fault: { fault: LockFault; message: string; lanes: readonly string[] }
   /** `of` is the number of the fault's event. */
   recovery: { of: number }
   skip: { fault: LockFault; cause: string }
   /** No fault is under way, and the instances have had time to connect. */
-  calm: object
+  faultsEnded: object
   /** The servers got no processor time for so long. */
   lag: { seconds: number }
 }
 
-export type LockEvents = EventsOf<LockData>
-export type LockEvent<Kind extends keyof LockData> = Stamped<LockData[Kind]>
+export type LockEvents = EventsByKind<LockEventData>
+export type LockEvent<Kind extends keyof LockEventData> = StampedEvent<LockEventData[Kind]>
 
-export const noLockEvents = (): { [Kind in keyof LockData]: LockEvent<Kind>[] } => ({
+export const noLockEvents = (): { [Kind in keyof LockEventData]: LockEvent<Kind>[] } => ({
   start: [],
   up: [],
   exit: [],
   note: [],
-  mishap: [],
+  harnessError: [],
   report: [],
   request: [],
   node: [],
@@ -48,12 +48,12 @@ export const noLockEvents = (): { [Kind in keyof LockData]: LockEvent<Kind>[] } 
   fault: [],
   recovery: [],
   skip: [],
-  calm: [],
+  faultsEnded: [],
   lag: [],
 })
 
 /** The times by which a run is judged, in seconds. */
-export interface Limits {
+export interface LockTimeLimits {
   readonly session: number
   /** The longest time without a report, when there is no fault. */
   readonly gap: number

@@ -1,13 +1,13 @@
-import { exitText } from "../../core/events.ts"
+import { describeExit } from "../../core/events.ts"
 import type { LockEvents } from "./events.ts"
 
 const reportHint =
   'For each piece of work as the leader, print {"quorate":"leading"} and flush the output, or match a log line with --leading'
 
 /** Why an application cannot be tested, from a run without faults that has not passed. */
-export function obstacleIn({ up, exit, report, request, node }: LockEvents): string | undefined {
-  const crash = exit.find(({ isAsked, error }) => !isAsked && error !== undefined)
-  const how = crash ? `: ${exitText(crash)}` : ""
+export function explainUntestable({ up, exit, report, request, node }: LockEvents): string | undefined {
+  const crash = exit.find(({ isRequested, error }) => !isRequested && error !== undefined)
+  const how = crash ? `: ${describeExit(crash)}` : ""
   if (crash?.clash)
     return "instances clash over a port or a file. Give each its own, as in --env PORT={port} or {dir}/{instance}"
   if (up.length === 0)

@@ -1,10 +1,10 @@
 import { groupBy } from "../../../../support/collections.ts"
-import type { Limits, LockEvents } from "./events.ts"
-import { isReleased, type Term, type Work } from "./terms.ts"
+import type { LockEvents, LockTimeLimits } from "./events.ts"
+import { isReleased, type LeadershipTerm, type LeaderWork } from "./terms.ts"
 
 /** Another instance has reported between the reports of one term. */
-export interface Overlap {
-  readonly terms: readonly [own: Term, other: Term]
+export interface LeaderOverlap {
+  readonly terms: readonly [own: LeadershipTerm, other: LeadershipTerm]
   readonly from: number
   readonly to: number
   /** How often that happened. */
@@ -16,12 +16,12 @@ const countMin = 3
 const secondsMin = 0.3
 
 /** After so long without interleaved reports, an overlap is over. */
-export const lullOf = ({ session, gap }: Limits): number => Math.max(session, 2 * gap)
+export const overlapEndSeconds = ({ session, gap }: LockTimeLimits): number => Math.max(session, 2 * gap)
 
-export function overlapsIn(work: readonly Work[], limits: Limits): readonly Overlap[] {
-  const latest = new Map<string, Work>()
-  const open = new Map<string, Overlap>()
-  const closed = [] as Overlap[]
+export function findOverlaps(work: readonly LeaderWork[], limits: LockTimeLimits): readonly LeaderOverlap[] {
+  const latest = new Map<string, LeaderWork>()
+  const open = new Map<string, LeaderOverlap>()
+  const closed = [] as LeaderOverlap[]
   for (const report of work) {
     const { instance, term, at } = report
     const previous = latest.get(instance)
@@ -29,7 +29,7 @@ export function overlapsIn(work: readonly Work[], limits: Limits): readonly Over
     for (const other of others) {
       const pair = `${instance} ${other.instance}`
       const known = open.get(pair)
-      const goesOn = known?.terms[0] === term && at - known.to <= lullOf(limits)
+      const goesOn = known?.terms[0] === term && at - known.to <= overlapEndSeconds(limits)
       if (known && !goesOn) closed.push(known)
       open.set(
         pair,
@@ -44,17 +44,22 @@ export function overlapsIn(work: readonly Work[], limits: Limits): readonly Over
 }
 
 /** Whether late output cannot explain it. */
-export const isReal = ({ count, from, to }: Omit<Overlap, "terms">): boolean =>
+export const isReal = ({ count, from, to }: Omit<LeaderOverlap, "terms">): boolean =>
   count >= countMin && to - from >= secondsMin
 
 /** The number of reports in terms that are long enough to show a real overlap. */
-export const checkableIn = (work: readonly Work[]): number =>
+export const countCheckableReports = (work: readonly LeaderWork[]): number =>
   [...groupBy(work, ({ term }) => term).values()]
     .filter(([, ...later]) => isReal({ count: later.length, from: later[0]?.at ?? 0, to: later.at(-1)?.at ?? 0 }))
     .flat().length
 
 /** Whether an instance may not know yet that it has lost its role. A pause or a silent network delays that news. */
-export function mayBeUnaware(term: Term, at: number, events: LockEvents, { overlap }: Limits): boolean {
+export function mayBeUnaware(
+  term: LeadershipTerm,
+  at: number,
+  events: LockEvents,
+  { overlap }: LockTimeLimits,
+): boolean {
   const ends = events.sessionEnd.filter((one) => one.instance === term.instance && one.at <= at)
   return (
     (isReleased(term, at) && events.fault.some((one) => one.at <= at)) ||

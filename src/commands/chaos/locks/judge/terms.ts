@@ -1,6 +1,6 @@
 import { cached } from "../../../../support/collections.ts"
 import type { LockOptions } from "../types.ts"
-import type { Limits, LockEvent, LockEvents } from "./events.ts"
+import type { LockEvent, LockEvents, LockTimeLimits } from "./events.ts"
 
 /** A former leader may finish its turn, and may notice its loss only between two reports. */
 const defaultOverlap = { turns: 2, gaps: 3 }
@@ -11,7 +11,7 @@ const defaultTimeout = { seconds: 30, gaps: 4 }
  * The time from one claim of an instance to its next. To get a lock back, an instance must create a node. So it has
  * believed that it leads throughout the reports of one term, however quickly the lock changes hands.
  */
-export interface Term {
+export interface LeadershipTerm {
   readonly instance: string
   readonly session?: string | undefined
   /** When the instance first lost a node in this term. Nodes of its former sessions do not count. */
@@ -20,10 +20,10 @@ export interface Term {
   deletedBy?: string | undefined
 }
 
-export type Work = LockEvent<"report"> & { readonly term: Term }
+export type LeaderWork = LockEvent<"report"> & { readonly term: LeadershipTerm }
 
 /** A recipe without ephemeral nodes claims with persistent ones. */
-function ownershipIn({ node, request }: LockEvents): readonly LockEvent<"node">[] {
+function listOwnershipChanges({ node, request }: LockEvents): readonly LockEvent<"node">[] {
   if (node.length > 0) return node
   return request
     .filter(({ api, error }) => !error && (api === "create" || api === "delete"))
@@ -31,13 +31,13 @@ function ownershipIn({ node, request }: LockEvents): readonly LockEvent<"node">[
 }
 
 /** The reports, each with its term. */
-export function workIn(events: LockEvents): readonly Work[] {
-  const terms = new Map<string, Term>()
-  return [...events.report, ...ownershipIn(events)]
+export function assignTerms(events: LockEvents): readonly LeaderWork[] {
+  const terms = new Map<string, LeadershipTerm>()
+  return [...events.report, ...listOwnershipChanges(events)]
     .sort((one, other) => one.number - other.number)
     .flatMap((event) => {
       const { instance, at } = event
-      const term = cached(terms, instance, (): Term => ({ instance }))
+      const term = cached(terms, instance, (): LeadershipTerm => ({ instance }))
       if (!("isOwned" in event)) return { ...event, term }
       if (event.isOwned) terms.set(instance, { instance, session: event.session })
       else if (event.session === term.session && !isReleased(term, at)) {
@@ -48,13 +48,14 @@ export function workIn(events: LockEvents): readonly Work[] {
     })
 }
 
-export const isReleased = ({ releasedAt }: Term, at: number): boolean => releasedAt !== undefined && releasedAt <= at
+export const isReleased = ({ releasedAt }: LeadershipTerm, at: number): boolean =>
+  releasedAt !== undefined && releasedAt <= at
 
 export const longest = (times: readonly number[]): number => times.reduce((most, one) => Math.max(most, one), 0)
 
 /** The limits that suit an application, from a run without faults. */
-export function limitsIn(events: LockEvents, given: Pick<LockOptions, "overlap" | "timeout">): Limits {
-  const work = workIn(events)
+export function learnLimits(events: LockEvents, given: Pick<LockOptions, "overlap" | "timeout">): LockTimeLimits {
+  const work = assignTerms(events)
   const session = longest(events.session.map(({ timeout }) => timeout))
   const gap = longest(work.map(({ at }, index) => at - (work[index - 1]?.at ?? at)))
   const turn = longest(work.map(({ at, term }) => (term.releasedAt ?? at) - at))

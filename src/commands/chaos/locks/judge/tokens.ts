@@ -1,21 +1,30 @@
-import type { Limits, LockEvents } from "./events.ts"
+import type { LockEvents, LockTimeLimits } from "./events.ts"
 import { mayBeUnaware } from "./overlaps.ts"
-import { isReleased, type Work } from "./terms.ts"
+import { isReleased, type LeaderWork } from "./terms.ts"
 
-type Fenced = Work & { readonly token: bigint }
+type Fenced = LeaderWork & { readonly token: bigint }
 
 /** Reports of two instances that are closer than this may have arrived in the wrong order. */
 const latencySeconds = 0.5
 
 /** A former leader may still use its old token: that is what fencing is for. */
-function isNewLeader(report: Fenced, previous: Fenced | undefined, events: LockEvents, limits: Limits): boolean {
+function isNewLeader(
+  report: Fenced,
+  previous: Fenced | undefined,
+  events: LockEvents,
+  limits: LockTimeLimits,
+): boolean {
   const { term, token, at } = report
   if (isReleased(term, at) || (previous?.term === term && previous.token === token)) return false
   return previous?.token !== token || !mayBeUnaware(term, at, events, limits)
 }
 
 /** How many tokens were compared with those of earlier leaders, and the first that was not higher. */
-export function checkTokens(work: readonly Work[], events: LockEvents, limits: Limits): readonly [number, string?] {
+export function checkTokens(
+  work: readonly LeaderWork[],
+  events: LockEvents,
+  limits: LockTimeLimits,
+): readonly [number, string?] {
   const reports = work.filter((one): one is Fenced => one.token !== undefined)
   const latest = new Map<string, Fenced>()
   const highest = new Map<string, Fenced>()

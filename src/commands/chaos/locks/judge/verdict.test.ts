@@ -9,15 +9,15 @@ import {
   releases,
   sends,
 } from "../../../../../test/lock-events.ts"
-import { obstacleIn } from "./obstacles.ts"
-import { limitsIn } from "./terms.ts"
-import { lockVerdictOf } from "./verdict.ts"
+import { explainUntestable } from "./obstacles.ts"
+import { learnLimits } from "./terms.ts"
+import { decideLockVerdict } from "./verdict.ts"
 
 const limits = { session: 6, gap: 0.2, turn: 0, overlap: 6, timeout: 30 }
 const queue = [...claims("A", 0), ...claims("B", 0)]
 const deposed = [...queue, ...fault(2), ...expires("A", 2)]
 const exits = (instance: string, more = {}): Line[] => [
-  [3, "exit", { instance, isAsked: false, restarts: false, ...more }],
+  [3, "exit", { instance, isRequested: false, restarts: false, ...more }],
 ]
 const big = 2n ** 60n
 const up = [[0, "up", { instance: "A" }]] as Line[]
@@ -77,8 +77,8 @@ test.each<[string, string, Line[][], number?]>([
     [queue, leads("A", 1, 2, 1n), claims("A", 3), leads("B", 3, 4, 2n), leads("A", 5, 6, 1n)],
   ],
 ])("%s: %s", (_, expected, parts, now = 20) => {
-  const { breach, doubt } = lockVerdictOf(lockEvents(...parts), limits, now)
-  expect(breach?.property ?? doubt?.cause ?? "passed").toBe(expected)
+  const { violation, undecided } = decideLockVerdict(lockEvents(...parts), limits, now)
+  expect(violation?.property ?? undecided?.cause ?? "passed").toBe(expected)
 })
 
 test.each<[string, boolean, Line[][]]>([
@@ -86,13 +86,13 @@ test.each<[string, boolean, Line[][]]>([
   ["a former leader has no successor yet", true, [deposed, leads("A", 1, 4)]],
   ["only the node of a former session is gone", false, [deposed, claims("A", 1, "2"), leads("A", 3, 4)]],
 ])("if %s, the run stays open: %s", (_, isOpen, parts) =>
-  expect(lockVerdictOf(lockEvents(...parts), limits, 4.2).isOpen).toBe(isOpen),
+  expect(decideLockVerdict(lockEvents(...parts), limits, 4.2).isOpen).toBe(isOpen),
 )
 
 test("a former holder may finish its turn, unless the user says otherwise", () => {
   const events = lockEvents([[0, "session", { instance: "A", timeout: 6 }]], queue, leads("A", 1, 5), releases("A", 5))
-  expect(limitsIn(events, {})).toMatchObject({ session: 6, turn: 4, overlap: 8, timeout: 30 })
-  expect(limitsIn(events, { overlap: 1 }).overlap).toBe(1)
+  expect(learnLimits(events, {})).toMatchObject({ session: 6, turn: 4, overlap: 8, timeout: 30 })
+  expect(learnLimits(events, { overlap: 1 }).overlap).toBe(1)
 })
 
 test.each<[string, Line[][]]>([
@@ -102,10 +102,10 @@ test.each<[string, Line[][]]>([
   ["only once", [up, leads("A", 1)]],
   ["chroot", [up, sends("A", 1, "create", { error: "NoNode" })]],
 ])("an application that cannot be tested is told: %s", (says, parts) =>
-  expect(obstacleIn(lockEvents(...parts))).toContain(says),
+  expect(explainUntestable(lockEvents(...parts))).toContain(says),
 )
 
 test("turns that are too short to overlap do not count as checks", () => {
-  const checksOf = (lines: Line[]) => lockVerdictOf(lockEvents(lines), limits, 5).checks["one-leader"]
+  const checksOf = (lines: Line[]) => decideLockVerdict(lockEvents(lines), limits, 5).checks["one-leader"]
   expect([turns(0), leads("A", 1, 1.4), leads("A", 1, 1.6)].map(checksOf)).toEqual([0, 0, 4])
 })

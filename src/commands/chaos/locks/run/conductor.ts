@@ -1,14 +1,14 @@
 import type { Moment, ZooKeeperRequest } from "../../../../serve/index.ts"
 import { hasPassed } from "../../core/outcome.ts"
-import { tickSeconds, until } from "../../core/scene.ts"
-import type { Supervised } from "../../core/supervisor.ts"
-import type { LockData } from "../judge/events.ts"
+import { tickSeconds, waitUntil } from "../../core/scene.ts"
+import type { SupervisedInstance } from "../../core/supervisor.ts"
+import type { LockEventData } from "../judge/events.ts"
 import type { LockVerdict } from "../judge/verdict.ts"
 import type { LockFault } from "../types.ts"
-import { Contenders } from "./contenders.ts"
+import { LockContenders } from "./contenders.ts"
 import { lockEffects } from "./effects.ts"
-import { Sessions } from "./sessions.ts"
-import type { LockStage } from "./stage.ts"
+import { SessionObserver } from "./sessions.ts"
+import type { LockRunContext } from "./stage.ts"
 
 /** A run without faults waits for so many reports, which show the application's pace. */
 const reportsMin = 5
@@ -24,10 +24,10 @@ const calibrationSeconds = (session: number): number => Math.min(6, 1.5 * sessio
 const settleSeconds = (session: number): number => session / 4
 
 /** Runs the application under a plan, and records what happens in the journal. */
-export class Conductor {
-  readonly #stage: LockStage
-  readonly #contenders: Contenders
-  readonly #sessions: Sessions
+export class LockRunner {
+  readonly #context: LockRunContext
+  readonly #contenders: LockContenders
+  readonly #sessions: SessionObserver
   readonly #judge: () => LockVerdict
   /** The faults that are still to come. */
   readonly #plan: LockFault[]
@@ -41,11 +41,11 @@ export class Conductor {
   #isOpen = false
   #isOver = false
 
-  constructor(stage: LockStage, plan: readonly LockFault[], judge: () => LockVerdict) {
-    const shouldStop = (): boolean => this.#isOver || stage.setup.shouldStop?.() === true
-    this.#stage = { ...stage, setup: { ...stage.setup, shouldStop } }
-    this.#contenders = new Contenders(this.#stage, (report) => this.#seeReport(report))
-    this.#sessions = new Sessions(this.#stage, this.#contenders)
+  constructor(context: LockRunContext, plan: readonly LockFault[], judge: () => LockVerdict) {
+    const shouldStop = (): boolean => this.#isOver || context.setup.shouldStop?.() === true
+    this.#context = { ...context, setup: { ...context.setup, shouldStop } }
+    this.#contenders = new LockContenders(this.#context, (report) => this.#seeReport(report))
+    this.#sessions = new SessionObserver(this.#context, this.#contenders)
     this.#judge = judge
     this.#plan = [...plan]
     this.#hasFaults = plan.length > 0
@@ -53,7 +53,7 @@ export class Conductor {
 
   /** Ends with the plan, or as soon as the run cannot pass. */
   async run(): Promise<void> {
-    const { setup, ensemble, journal, clock, fail } = this.#stage
+    const { setup, ensemble, journal, clock, fail } = this.#context
     const unwatch = ensemble.watch((request, moment) => this.#see(request, moment))
     journal.on("node", ({ instance, isOwned }) => {
       if (isOwned) this.#haveLed.delete(instance)
@@ -77,11 +77,11 @@ export class Conductor {
   }
 
   async #followPlan(): Promise<void> {
-    const { setup, journal, limits } = this.#stage
+    const { setup, journal, limits } = this.#context
     const { fault, recovery } = journal.events
     await this.#start()
     while (!setup.shouldStop?.()) {
-      await until(this.#stage, () => recovery.length === fault.length)
+      await waitUntil(this.#context, () => recovery.length === fault.length)
       const next = this.#plan[0]
       const left = this.#plan.length
       const hasFired = (): boolean => this.#plan.length < left
@@ -90,22 +90,22 @@ export class Conductor {
       if (next === undefined) return
       if (!next.at && !hasFired()) this.#armedAt = journal.now
       const seconds = next.at && limits().session + 2 * limits().turn
-      if (!(await until(this.#stage, hasFired, seconds))) this.#skip("its request did not come")
+      if (!(await waitUntil(this.#context, hasFired, seconds))) this.#skip("its request did not come")
     }
   }
 
   /** Instance 1 gets a head start, so that the roles are the same in each run. */
   async #start(): Promise<void> {
-    const { setup, journal, limits } = this.#stage
+    const { setup, journal, limits } = this.#context
     const { report, fault } = journal.events
     await this.#contenders.join(1)
-    await until(this.#stage, () => report.length + fault.length > 0, headStartSeconds(limits().session))
+    await waitUntil(this.#context, () => report.length + fault.length > 0, headStartSeconds(limits().session))
     await Promise.all(Array.from({ length: setup.instances - 1 }, (_, index) => this.#contenders.join(index + 2)))
   }
 
   /** Waits for a report so late that a blocked queue or a second leader would have shown. */
   async #observe(isInterrupted: () => boolean): Promise<void> {
-    const { journal, limits } = this.#stage
+    const { journal, limits } = this.#context
     const { report, fault } = journal.events
     const { session, gap, turn, overlap, timeout } = limits()
     const since = journal.now
@@ -116,21 +116,21 @@ export class Conductor {
       : calibrationSeconds(session)
     const hasWorked = (): boolean =>
       (report.at(-1)?.at ?? 0) > since + seconds && (this.#hasFaults || report.length >= before + reportsMin)
-    journal.add("calm", {})
-    await until(this.#stage, () => isInterrupted() || hasWorked())
-    await until(this.#stage, () => isInterrupted() || !this.#isOpen, overlap + timeout)
+    journal.add("faultsEnded", {})
+    await waitUntil(this.#context, () => isInterrupted() || hasWorked())
+    await waitUntil(this.#context, () => isInterrupted() || !this.#isOpen, overlap + timeout)
   }
 
-  #seeReport(report: LockData["report"]): void {
+  #seeReport(report: LockEventData["report"]): void {
     if (this.#isOver) return
     // An expiry that has caused this report must come before it.
     this.#sessions.read()
-    const { journal, setup } = this.#stage
+    const { journal, setup } = this.#context
     journal.add("report", report)
     // A fault at the end of a turn would find no work left, so it waits for a new turn.
-    const patience = this.#haveLed.has(report.instance) ? (setup.limits?.turn ?? 0) : 0
+    const waitSeconds = this.#haveLed.has(report.instance) ? (setup.limits?.turn ?? 0) : 0
     this.#haveLed.add(report.instance)
-    if (journal.now >= this.#armedAt + patience) this.#inject(this.#contenders.named(report.instance))
+    if (journal.now >= this.#armedAt + waitSeconds) this.#inject(this.#contenders.named(report.instance))
   }
 
   #see(request: ZooKeeperRequest, moment: Moment): void {
@@ -140,7 +140,7 @@ export class Conductor {
     if (sender === undefined) return
     const hasLed = this.#haveLed.has(listener)
     if (moment === "done" && api !== "ping") {
-      this.#stage.journal.add("request", {
+      this.#context.journal.add("request", {
         instance: listener,
         slot: sender.slot,
         hasLed,
@@ -158,8 +158,8 @@ export class Conductor {
     if (this.#matches === next.at.count) this.#inject(sender, request)
   }
 
-  #inject(sender: Supervised | undefined, request?: ZooKeeperRequest): void {
-    const { journal, fail } = this.#stage
+  #inject(sender: SupervisedInstance | undefined, request?: ZooKeeperRequest): void {
+    const { journal, fail } = this.#context
     const fault = this.#plan[0]
     const contenders = this.#contenders
     if (fault === undefined || this.#isOver) return
@@ -169,7 +169,7 @@ export class Conductor {
       ({ name, slot, status }) => status === "running" && (on === "waiter" ? name !== leader : slot === on),
     )
     const effect = instance
-      ? lockEffects[kind]({ ...this.#stage, contenders, sessions: this.#sessions, instance, request })
+      ? lockEffects[kind]({ ...this.#context, contenders, sessions: this.#sessions, instance, request })
       : "the instance was not running"
     if (typeof effect === "string") {
       this.#skip(effect)
@@ -177,13 +177,13 @@ export class Conductor {
     }
     this.#advance()
     const trigger = request ? `as ${request.listener} sends ${`${request.api} ${request.path ?? ""}`.trim()}, ` : ""
-    const of = journal.add("fault", { fault, says: trigger + effect.says, lanes: effect.lanes })
+    const of = journal.add("fault", { fault, message: trigger + effect.message, lanes: effect.lanes })
     new Promise((resolve) => resolve(effect.act())).then(() => journal.add("recovery", { of }), fail)
   }
 
   #skip(cause: string): void {
     const fault = this.#advance()
-    if (fault && !this.#isOver) this.#stage.journal.add("skip", { fault, cause })
+    if (fault && !this.#isOver) this.#context.journal.add("skip", { fault, cause })
   }
 
   #advance(): LockFault | undefined {

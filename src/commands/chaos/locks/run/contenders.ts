@@ -4,64 +4,64 @@ import { escapeControlCharacters } from "../../../../support/printable.ts"
 import { formatData, truncateLine } from "../../../../support/text.ts"
 import { startFunction } from "../../core/in-function.ts"
 import { startProcess } from "../../core/in-process.ts"
-import type { Host, Running } from "../../core/launch.ts"
+import type { InstanceHost, RunningInstance } from "../../core/launch.ts"
 import { freePort, unusedListener } from "../../core/ports.ts"
-import { until } from "../../core/scene.ts"
-import { type Supervised, Supervisor } from "../../core/supervisor.ts"
-import { environmentOf, filled } from "../../options/placeholders.ts"
-import type { LockData } from "../judge/events.ts"
-import type { LockStage } from "./stage.ts"
+import { waitUntil } from "../../core/scene.ts"
+import { type SupervisedInstance, Supervisor } from "../../core/supervisor.ts"
+import { buildEnvironment, fillPlaceholders } from "../../options/placeholders.ts"
+import type { LockEventData } from "../judge/events.ts"
+import type { LockRunContext } from "./stage.ts"
 
 /** Closer reports of one instance add nothing, and a tight loop prints millions. */
 const resolutionSeconds = 0.02
 const attemptsMax = 3
 
-type OnReport = (report: LockData["report"]) => void
+type OnReport = (report: LockEventData["report"]) => void
 
 /** The instances that compete for the lock. Each has a listener of its name. */
-export class Contenders extends Supervisor<Supervised> {
-  readonly #stage: LockStage
+export class LockContenders extends Supervisor<SupervisedInstance> {
+  readonly #context: LockRunContext
   readonly #onReport: OnReport
   readonly #ports = new Map<number, Promise<number>>()
 
-  constructor(stage: LockStage, onReport: OnReport) {
-    super(stage)
-    this.#stage = stage
+  constructor(context: LockRunContext, onReport: OnReport) {
+    super(context)
+    this.#context = context
     this.#onReport = onReport
   }
 
-  named(name: string): Supervised | undefined {
+  named(name: string): SupervisedInstance | undefined {
     return this.all.find((one) => one.name === name)
   }
 
-  isUp({ name }: Supervised): boolean {
-    return this.#stage.journal.events.up.some(({ instance }) => instance === name)
+  isUp({ name }: SupervisedInstance): boolean {
+    return this.#context.journal.events.up.some(({ instance }) => instance === name)
   }
 
   /** Starts an instance, by default an additional one, and waits until it has a session. */
   async join(slot = Math.max(0, ...this.all.map((one) => one.slot)) + 1): Promise<void> {
-    const { setup, journal } = this.#stage
+    const { setup, journal } = this.#context
     const before = this.all.length
-    const attempts = (): readonly Supervised[] => this.all.slice(before).filter((one) => one.slot === slot)
+    const attempts = (): readonly SupervisedInstance[] => this.all.slice(before).filter((one) => one.slot === slot)
     const isUp = (): boolean => attempts().some((one) => this.isUp(one))
     const hasGivenUp = (): boolean =>
       (attempts().length > attemptsMax && journal.events.fault.length === 0) ||
-      (this.coming === 0 && attempts().every(({ status }) => status === "ended"))
+      (this.pendingStarts === 0 && attempts().every(({ status }) => status === "ended"))
     await this.start(0, slot)
-    await until(this.#stage, () => isUp() || hasGivenUp(), setup.startTimeout)
+    await waitUntil(this.#context, () => isUp() || hasGivenUp(), setup.startTimeout)
     if (isUp() || setup.shouldStop?.() || (hasGivenUp() && journal.events.fault.length > 0)) return
     const how = hasGivenUp()
       ? "exited before it connected"
       : `did not connect within the --start-timeout of ${setup.startTimeout} s`
-    journal.add("mishap", { says: `an instance ${how}` })
+    journal.add("harnessError", { message: `an instance ${how}` })
   }
 
-  protected instanceOf(basics: Supervised): Supervised {
+  protected createInstance(basics: SupervisedInstance): SupervisedInstance {
     return basics
   }
 
-  protected async launch(instance: Supervised): Promise<Running> {
-    const { setup, ensemble, journal, log, defer } = this.#stage
+  protected async launch(instance: SupervisedInstance): Promise<RunningInstance> {
+    const { setup, ensemble, journal, log, defer } = this.#context
     const { name, slot } = instance
     const { application } = setup
     const { connectString } = await unusedListener(
@@ -69,9 +69,9 @@ export class Contenders extends Supervisor<Supervised> {
       (one) => one.servers,
     )
     const port = await cached(this.#ports, slot, () => freePort(defer))
-    const places = { ...this.#stage.places, zookeeper: connectString, port, instance: slot }
-    const host: Host = {
-      env: environmentOf(setup.env, places),
+    const placeholders = { ...this.#context.placeholders, zookeeper: connectString, port, instance: slot }
+    const host: InstanceHost = {
+      env: buildEnvironment(setup.env, placeholders),
       ended: (error) => this.ended(instance, error),
       refuse: (message) => this.#refuse(message),
       silence: () => ensemble.inject("silence", name),
@@ -94,7 +94,7 @@ export class Contenders extends Supervisor<Supervised> {
         { service: "an instance" },
       )
     return startProcess(
-      application.map((part) => filled(part, places)),
+      application.map((part) => fillPlaceholders(part, placeholders)),
       host,
       ({ quorate, token }, line) => {
         // Further reports would crowd all other lines out of an excerpt.
@@ -107,7 +107,7 @@ export class Contenders extends Supervisor<Supervised> {
   }
 
   #report(instance: string, given: unknown): void {
-    const { journal } = this.#stage
+    const { journal } = this.#context
     const last = journal.events.report.at(-1)
     const isExact =
       typeof given === "number" ? Number.isSafeInteger(given) : /^(-?\d+|0x[\da-f]+)$/i.test(`${given ?? 0}`)
@@ -117,6 +117,6 @@ export class Contenders extends Supervisor<Supervised> {
   }
 
   #refuse(message: string): void {
-    this.#stage.fail(new QuorateError("USAGE", escapeControlCharacters(truncateLine(message, 400))))
+    this.#context.fail(new QuorateError("USAGE", escapeControlCharacters(truncateLine(message, 400))))
   }
 }

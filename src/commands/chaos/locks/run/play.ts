@@ -1,19 +1,19 @@
 import { type EnsembleOptions, startEnsemble } from "../../../../serve/index.ts"
 import { formatCount } from "../../../../support/text.ts"
-import type { Order, Outcome } from "../../core/outcome.ts"
-import { Recorder } from "../../core/recorder.ts"
-import { withScene } from "../../core/scene.ts"
-import { prepare } from "../../core/shell.ts"
-import { type Limits, type LockData, type LockEvents, noLockEvents } from "../judge/events.ts"
-import { limitsIn } from "../judge/terms.ts"
-import { type LockVerdict, lockVerdictOf } from "../judge/verdict.ts"
+import type { FinishedRun, PlanRunRequest } from "../../core/outcome.ts"
+import { EventRecorder } from "../../core/recorder.ts"
+import { withRunContext } from "../../core/scene.ts"
+import { runBeforeRun } from "../../core/shell.ts"
+import { type LockEventData, type LockEvents, type LockTimeLimits, noLockEvents } from "../judge/events.ts"
+import { learnLimits } from "../judge/terms.ts"
+import { decideLockVerdict, type LockVerdict } from "../judge/verdict.ts"
 import type { LockSetup } from "../setup.ts"
 import type { LockFault } from "../types.ts"
-import { Conductor } from "./conductor.ts"
-import type { LockStage } from "./stage.ts"
+import { LockRunner } from "./conductor.ts"
+import type { LockRunContext } from "./stage.ts"
 
 /** A run on ZooKeeper that has ended, with its verdict. */
-export interface LockRun extends LockVerdict, Pick<Outcome, "skipped" | "log"> {
+export interface LockRun extends LockVerdict, Pick<FinishedRun, "skipped" | "log"> {
   readonly plan: readonly LockFault[]
   readonly fired: readonly LockFault[]
   readonly events: LockEvents
@@ -26,26 +26,29 @@ export const hasOwnTimeouts = ({ set = {} }: LockSetup): boolean =>
   Object.keys(set).some((name) => /tickTime|SessionTimeout/.test(name))
 
 /** The first run has ZooKeeper's default bounds. A short tick makes sessions expire on time. */
-function settingsOf(setup: LockSetup): EnsembleOptions["set"] {
+function chooseSettings(setup: LockSetup): EnsembleOptions["set"] {
   const maxSessionTimeout = Math.round(1000 * (setup.limits?.session ?? 40))
   return hasOwnTimeouts(setup) ? setup.set : { tickTime: 500, minSessionTimeout: 4000, maxSessionTimeout, ...setup.set }
 }
 
 /** Limits that show a likely failure sooner. No verdict rests on them. */
-export const hasty = (limits: Limits): Limits => ({
+export const shortenLimits = (limits: LockTimeLimits): LockTimeLimits => ({
   ...limits,
   timeout: Math.max(limits.timeout / 3, Math.min(limits.timeout, 2 * limits.gap)),
   overlap: Math.min(limits.overlap, 2 * Math.max(limits.session, limits.turn)),
 })
 
-async function playOn(stage: LockStage, { plan, onStep, onStall }: Order<LockRun>): Promise<LockRun> {
-  const { setup, journal, log } = stage
+async function runInContext(
+  context: LockRunContext,
+  { plan, onStep, onStall }: PlanRunRequest<LockRun>,
+): Promise<LockRun> {
+  const { setup, journal, log } = context
   const { events } = journal
-  function judged(limits: Limits): LockRun {
+  function evaluate(limits: LockTimeLimits): LockRun {
     const fired = events.fault.map(({ fault }) => fault)
     const seconds = journal.now
     return {
-      ...lockVerdictOf(events, limits, seconds),
+      ...decideLockVerdict(events, limits, seconds),
       plan,
       fired,
       skipped: events.skip,
@@ -57,39 +60,39 @@ async function playOn(stage: LockStage, { plan, onStep, onStall }: Order<LockRun
   }
   let hasStalled = false
   function judge(): LockRun {
-    const played = judged(stage.limits())
+    const result = evaluate(context.limits())
     onStep(
       events.up.length === 0
         ? `waiting up to ${setup.startTimeout} s for the application to connect`
         : `${formatCount(events.fault.length, "fault")}, ${formatCount(events.report.length, "report")}`,
     )
-    const breach = onStall && !hasStalled && !played.breach && judged(hasty(stage.limits())).breach
-    if (breach) onStall({ ...played, breach: { ...breach, mustRepeat: true } })
-    hasStalled ||= Boolean(breach)
-    return played
+    const violation = onStall && !hasStalled && !result.violation && evaluate(shortenLimits(context.limits())).violation
+    if (violation) onStall({ ...result, violation: { ...violation, mustRepeat: true } })
+    hasStalled ||= Boolean(violation)
+    return result
   }
-  journal.on("fault", ({ says }) => log.write("quorate", `fault: ${says}`))
+  journal.on("fault", ({ message }) => log.write("quorate", `fault: ${message}`))
   journal.on("sessionEnd", ({ instance }) => log.write("quorate", `a session of ${instance} ends`))
   journal.on("request", ({ instance, api, path = "", error = "ok" }) =>
     log.write("zookeeper", `${instance}: ${api} ${path}: ${error}`),
   )
-  await prepare(stage)
-  await new Conductor(stage, plan, judge).run()
+  await runBeforeRun(context)
+  await new LockRunner(context, plan, judge).run()
   journal.seal()
-  const played = judged(stage.limits())
+  const result = evaluate(context.limits())
   return setup.shouldStop?.()
-    ? { ...played, breach: undefined, doubt: { cause: "stopped", says: "the run was stopped" } }
-    : played
+    ? { ...result, violation: undefined, undecided: { cause: "stopped", message: "the run was stopped" } }
+    : result
 }
 
 /** Runs one plan on a new ensemble. */
-export function playLocks(setup: LockSetup, order: Order<LockRun>): Promise<LockRun> {
-  const journal = new Recorder<LockData>(noLockEvents(), "Let the application wait between two attempts")
-  const limits = (): Limits => setup.limits ?? limitsIn(journal.events, setup)
-  return withScene({ setup, journal }, order, async (scene) => {
-    const ensemble = await startEnsemble({ servers: setup.zookeeper, set: settingsOf(setup) })
-    scene.defer(() => Promise.all([scene.clock.stop(), ensemble.stop()]))
-    const places = { ...scene.places, zookeeper: ensemble.connectString }
-    return playOn({ ...scene, setup: { ...setup, ...scene.setup }, journal, ensemble, places, limits }, order)
+export function runLockPlan(setup: LockSetup, order: PlanRunRequest<LockRun>): Promise<LockRun> {
+  const journal = new EventRecorder<LockEventData>(noLockEvents(), "Let the application wait between two attempts")
+  const limits = (): LockTimeLimits => setup.limits ?? learnLimits(journal.events, setup)
+  return withRunContext({ setup, journal }, order, async (base) => {
+    const ensemble = await startEnsemble({ servers: setup.zookeeper, set: chooseSettings(setup) })
+    base.defer(() => Promise.all([base.clock.stop(), ensemble.stop()]))
+    const placeholders = { ...base.placeholders, zookeeper: ensemble.connectString }
+    return runInContext({ ...base, setup: { ...setup, ...base.setup }, journal, ensemble, placeholders, limits }, order)
   })
 }

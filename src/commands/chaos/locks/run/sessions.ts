@@ -1,22 +1,22 @@
 import type { SessionStatus } from "../../../../serve/index.ts"
-import { until } from "../../core/scene.ts"
-import type { Contenders } from "./contenders.ts"
-import type { LockStage } from "./stage.ts"
+import { waitUntil } from "../../core/scene.ts"
+import type { LockContenders } from "./contenders.ts"
+import type { LockRunContext } from "./stage.ts"
 
 /** Turns the ensemble's sessions and ephemeral nodes into events. */
-export class Sessions {
-  readonly #stage: LockStage
-  readonly #contenders: Contenders
+export class SessionObserver {
+  readonly #context: LockRunContext
+  readonly #contenders: LockContenders
   #known = new Map<string, SessionStatus>()
 
-  constructor(stage: LockStage, contenders: Contenders) {
-    this.#stage = stage
+  constructor(context: LockRunContext, contenders: LockContenders) {
+    this.#context = context
     this.#contenders = contenders
   }
 
   /** Records what has changed since the last call. */
   read(): void {
-    const { ensemble, journal } = this.#stage
+    const { ensemble, journal } = this.#context
     const before = this.#known
     const now = new Map(
       Object.entries(ensemble.status().sessions).filter(([, { listener }]) => this.#contenders.named(listener)),
@@ -45,19 +45,19 @@ export class Sessions {
 
   /** Waits until each instance is back, and each abandoned session has expired, because that can change the leader. */
   async untilRestored(): Promise<void> {
-    const stage = this.#stage
+    const context = this.#context
     const contenders = this.#contenders
-    const seconds = 2 * stage.limits().session
+    const seconds = 2 * context.limits().session
     this.read()
     await Promise.all([
-      ...[...this.#known.keys()].map((id) => until(stage, () => this.#known.get(id)?.server !== null, seconds)),
+      ...[...this.#known.keys()].map((id) => waitUntil(context, () => this.#known.get(id)?.server !== null, seconds)),
       ...contenders.living.map((one) =>
-        until(stage, () => one.status === "ended" || this.isConnected(one.name), seconds),
+        waitUntil(context, () => one.status === "ended" || this.isConnected(one.name), seconds),
       ),
     ])
     await Promise.all(
       contenders.living.map((one) =>
-        until(stage, () => one.status === "ended" || contenders.isUp(one), stage.setup.startTimeout),
+        waitUntil(context, () => one.status === "ended" || contenders.isUp(one), context.setup.startTimeout),
       ),
     )
   }
@@ -69,7 +69,7 @@ export class Sessions {
     isOwned: boolean,
   ): void {
     const same = new Set(except?.ephemerals)
-    const { journal } = this.#stage
+    const { journal } = this.#context
     const last = journal.events.request.at(-1)
     const foreign = last?.api === "delete" && !last.error && last.instance !== instance ? last : undefined
     for (const path of ephemerals.filter((one) => !same.has(one)))

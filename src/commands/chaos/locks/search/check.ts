@@ -1,12 +1,12 @@
 import { availableParallelism } from "node:os"
-import { untestable } from "../../core/evidence.ts"
-import { type Player, withPlayer } from "../../core/player.ts"
-import type { Calibration } from "../../core/search.ts"
-import { lockEvidenceOf } from "../evidence.ts"
-import { obstacleIn } from "../judge/obstacles.ts"
-import { limitsIn } from "../judge/terms.ts"
-import { secondsText } from "../judge/verdict.ts"
-import { hasOwnTimeouts, type LockRun, playLocks } from "../run/play.ts"
+import { newUntestableError } from "../../core/evidence.ts"
+import { type PlanRunner, withRunner } from "../../core/player.ts"
+import type { ChaosCalibration } from "../../core/search.ts"
+import { buildLockEvidence } from "../evidence.ts"
+import { explainUntestable } from "../judge/obstacles.ts"
+import { learnLimits } from "../judge/terms.ts"
+import { formatSeconds } from "../judge/verdict.ts"
+import { hasOwnTimeouts, type LockRun, runLockPlan } from "../run/play.ts"
 import type { LockSetup } from "../setup.ts"
 import type { LockReport } from "../types.ts"
 import { LockSearch } from "./search.ts"
@@ -22,7 +22,7 @@ const sessionSeconds = 6
 const requestsPerSecond = 800
 
 /** Runs mostly wait. What limits their number is the processor time for starts and for requests. */
-function lanesFor({ events: { start, up, request }, seconds }: LockRun): number {
+function chooseParallelism({ events: { start, up, request }, seconds }: LockRun): number {
   const startSeconds = (up[0]?.at ?? 0) - (start[0]?.at ?? 0)
   const lanes = Math.min(
     (startSecondsPerCore * availableParallelism()) / startSeconds,
@@ -34,21 +34,21 @@ function lanesFor({ events: { start, up, request }, seconds }: LockRun): number 
 /** Runs the application without faults, to learn its session timeout, its pace and its requests. */
 async function calibrate(
   given: LockSetup,
-  player: Player<LockSetup, LockRun>,
-): Promise<Calibration<LockSetup, LockRun>> {
-  player.tell("a first run without faults")
-  const first = await player.play(given, { plan: [] })
-  const obstacle = first.doubt && first.doubt.cause !== "stopped" && obstacleIn(first.events)
-  if (obstacle) throw untestable(obstacle, lockEvidenceOf(first))
-  const own = limitsIn(first.events, given)
+  runner: PlanRunner<LockSetup, LockRun>,
+): Promise<ChaosCalibration<LockSetup, LockRun>> {
+  runner.reportProgress("a first run without faults")
+  const first = await runner.runPlan(given, { plan: [] })
+  const obstacle = first.undecided && first.undecided.cause !== "stopped" && explainUntestable(first.events)
+  if (obstacle) throw newUntestableError(obstacle, buildLockEvidence(first))
+  const own = learnLimits(first.events, given)
   const session = hasOwnTimeouts(given) ? own.session : Math.min(own.session, sessionSeconds)
-  const note = `To save time, the servers negotiated the session timeout down from ${secondsText(own.session)} to ${secondsText(session)}. To keep it, pass --set maxSessionTimeout=${Math.round(1000 * own.session)}`
+  const note = `To save time, the servers negotiated the session timeout down from ${formatSeconds(own.session)} to ${formatSeconds(session)}. To keep it, pass --set maxSessionTimeout=${Math.round(1000 * own.session)}`
   return {
-    setup: { ...given, limits: { ...own, session }, parallel: given.parallel ?? lanesFor(first) },
+    setup: { ...given, limits: { ...own, session }, parallel: given.parallel ?? chooseParallelism(first) },
     runs: [first],
     notes: session < own.session ? [note] : [],
   }
 }
 
 export const searchLockFaults = (setup: LockSetup): Promise<LockReport> =>
-  withPlayer(playLocks, setup, async (player) => new LockSearch(await calibrate(setup, player), player).run())
+  withRunner(runLockPlan, setup, async (runner) => new LockSearch(await calibrate(setup, runner), runner).run())

@@ -9,24 +9,26 @@ export type LockPlan = readonly LockFault[]
 /** An orphaned node or a lost watch does no harm until the leader goes. */
 const handover: LockFault = { kind: "remove-instance" }
 
-const ofInstance = ["silence", "expire-session", "kill", "pause", "disconnect", "short-silence", "stop"] as const
-const ofServers = ["quorum-loss", "short-quorum-loss", "crash-server", "isolate-server"] as const
+const instanceFaults = ["silence", "expire-session", "kill", "pause", "disconnect", "short-silence", "stop"] as const
+const serverFaults = ["quorum-loss", "short-quorum-loss", "crash-server", "isolate-server"] as const
 
 /** Each fault that needs no request, on the ensemble and on the leader. */
-export const leaderPlans: readonly LockPlan[] = [...ofServers.slice(0, 1), ...ofInstance, ...ofServers.slice(1)].map(
-  (kind) => [{ kind }, handover],
-)
+export const leaderPlans: readonly LockPlan[] = [
+  ...serverFaults.slice(0, 1),
+  ...instanceFaults,
+  ...serverFaults.slice(1),
+].map((kind) => [{ kind }, handover])
 
 /** The same on a waiter. With a third instance, a waiter's predecessor can go while the leader stays. */
 export const waiterPlans: readonly LockPlan[] = [
-  ...ofInstance.map((kind): LockPlan => [{ kind, on: "waiter" }, handover]),
+  ...instanceFaults.map((kind): LockPlan => [{ kind, on: "waiter" }, handover]),
   [{ kind: "add-instance" }, { ...handover, on: "waiter" }, handover],
   [{ kind: "add-instance" }, handover, handover],
   [{ kind: "add-instance" }, { kind: "quorum-loss" }, handover],
 ]
 
 /** These show the requests of a successor, and those after a reconnect and in a new session. */
-export const scouts: readonly LockPlan[] = [
+export const discoveryPlans: readonly LockPlan[] = [
   [{ ...handover, on: 1 }],
   [{ kind: "disconnect", on: 2 }],
   [{ kind: "disconnect", on: 1 }],
@@ -34,7 +36,7 @@ export const scouts: readonly LockPlan[] = [
 ]
 
 /** The requests after the last fault. A loop counts once, since its requests differ only in ids. */
-export function stepsIn({ request, fault }: LockEvents): readonly LockTrigger[] {
+export function findRecipeSteps({ request, fault }: LockEvents): readonly LockTrigger[] {
   const later = request.filter(({ number }) => number > (fault.at(-1)?.number ?? -1))
   return [2, 1].flatMap((from) => {
     const own = later.filter(({ slot }) => slot === from)
@@ -51,7 +53,7 @@ export function stepsIn({ request, fault }: LockEvents): readonly LockTrigger[] 
 }
 
 /** Loses the request and the response of a step. The instance that was hit must then be able to lead alone. */
-export function sweepOf(before: LockPlan, at: LockTrigger, takesTurns: boolean): readonly LockPlan[] {
+export function planLostMessages(before: LockPlan, at: LockTrigger, takesTurns: boolean): readonly LockPlan[] {
   const other: LockFault = { ...handover, on: at.from === 1 ? 2 : 1 }
   const isAlone = before.some(({ kind }) => kind === handover.kind)
   const after = isAlone ? [] : [takesTurns ? other : handover]
@@ -59,7 +61,7 @@ export function sweepOf(before: LockPlan, at: LockTrigger, takesTurns: boolean):
 }
 
 /** Lets the other instance act just before a step: the leader goes, or a rival overtakes. */
-export function racesOf(before: LockPlan, at: LockTrigger): readonly LockPlan[] {
+export function planRaces(before: LockPlan, at: LockTrigger): readonly LockPlan[] {
   if (before.some(({ on }) => on === 1)) return []
   if (at.from === 2) return [[...before, { ...handover, on: 1, at }]]
   return before.length === 0 && /create|setData|multi/.test(at.api) ? [[{ kind: "delay-request", at }]] : []

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { fault, lockEvents, sends } from "../../../../../test/lock-events.ts"
 import { lockFaultNames } from "../catalogue.ts"
-import { lockSetupOf } from "../setup.ts"
+import { createLockSetup } from "../setup.ts"
 import type { LockOptions } from "../types.ts"
-import { type LockPlan, stepsIn } from "./plans.ts"
+import { findRecipeSteps, type LockPlan } from "./plans.ts"
 import { LockSchedule } from "./schedule.ts"
 
 /** B tries the lock four times, and gets it the last time. */
@@ -14,7 +14,7 @@ const events = lockEvents(
     sends("B", at, "delete", { path: `/lock/n-${at}`, hasLed: at === 4 }),
   ]),
 )
-const scheduleOf = (options: LockOptions = {}) => new LockSchedule(lockSetupOf(["app"], options), events)
+const scheduleOf = (options: LockOptions = {}) => new LockSchedule(createLockSetup(["app"], options), events)
 
 function plansOf(schedule: LockSchedule): LockPlan[] {
   const job = schedule.next(0)
@@ -23,7 +23,7 @@ function plansOf(schedule: LockSchedule): LockPlan[] {
 const kindsOf = (plans: LockPlan[]) => new Set(plans.flat().map(({ kind }) => kind))
 
 test("a loop is swept once, and a release apart from a failed attempt", () => {
-  expect(stepsIn(events).filter(({ api }) => api === "delete")).toEqual(
+  expect(findRecipeSteps(events).filter(({ api }) => api === "delete")).toEqual(
     [false, true].map((hasLed) => ({ api: "delete", from: 2, count: 1, hasLed })),
   )
 })
@@ -31,7 +31,7 @@ test("a loop is swept once, and a release apart from a failed attempt", () => {
 test("each request and each response is lost, and then the leader goes", () => {
   const plans = plansOf(scheduleOf())
   for (const kind of ["lose-request", "lose-response"])
-    for (const at of stepsIn(events)) expect(plans).toContainEqual([{ kind, at }, { kind: "remove-instance" }])
+    for (const at of findRecipeSteps(events)) expect(plans).toContainEqual([{ kind, at }, { kind: "remove-instance" }])
 })
 
 test("the requests after a reconnect are swept too", () => {

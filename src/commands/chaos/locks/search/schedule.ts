@@ -1,25 +1,34 @@
 import * as fc from "fast-check"
 import { formatCount } from "../../../../support/text.ts"
-import type { Job } from "../../core/outcome.ts"
-import type { Agenda } from "../../core/search.ts"
+import type { FaultPlanJob } from "../../core/outcome.ts"
+import type { PlanSchedule } from "../../core/search.ts"
 import { lockFaults } from "../catalogue.ts"
 import type { LockEvents } from "../judge/events.ts"
 import type { LockRun } from "../run/play.ts"
-import { type LockSetup, obstacleTo } from "../setup.ts"
+import { explainInapplicable, type LockSetup } from "../setup.ts"
 import type { LockFaultKind, LockTrigger } from "../types.ts"
-import { type LockPlan, leaderPlans, racesOf, randomPlans, scouts, stepsIn, sweepOf, waiterPlans } from "./plans.ts"
+import {
+  discoveryPlans,
+  findRecipeSteps,
+  type LockPlan,
+  leaderPlans,
+  planLostMessages,
+  planRaces,
+  randomPlans,
+  waiterPlans,
+} from "./plans.ts"
 
-type LockJob = Job<LockSetup, LockRun>
+type LockJob = FaultPlanJob<LockSetup, LockRun>
 
 const replays = 4
-const usualRandomRuns = 8
+const defaultRandomRuns = 8
 /** After so many seconds, a default check begins no more runs. */
-const usualBudget = 600
+const defaultBudgetSeconds = 600
 
 const keyOf = (plan: LockPlan): string => JSON.stringify(plan)
 
 /** Each fault on each role, a lost message at each step of the recipe, and then random plans. */
-export class LockSchedule implements Agenda<LockSetup, LockRun> {
+export class LockSchedule implements PlanSchedule<LockSetup, LockRun> {
   readonly #setup: LockSetup
   readonly #kinds: readonly LockFaultKind[]
   readonly #steps: readonly LockTrigger[]
@@ -35,14 +44,14 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
   constructor(setup: LockSetup, first: LockEvents) {
     const { plan, kinds, runs = replays } = setup
     this.#setup = setup
-    this.#kinds = kinds.filter((kind) => !obstacleTo(kind, setup))
-    this.#steps = stepsIn(first)
+    this.#kinds = kinds.filter((kind) => !explainInapplicable(kind, setup))
+    this.#steps = findRecipeSteps(first)
     if (plan) this.#queue = Array<LockJob>(runs).fill({ plan })
     else
       this.#enqueue([
         ...leaderPlans.slice(0, 4),
         ...this.#sweep([], first, 2),
-        ...scouts,
+        ...discoveryPlans,
         ...leaderPlans,
         ...waiterPlans,
         ...this.#sweep([], first, 1),
@@ -61,10 +70,10 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
   }
 
   next(seconds: number): LockJob | undefined {
-    const { runs, budget = runs ? Number.POSITIVE_INFINITY : usualBudget, parallel = 1 } = this.#setup
+    const { runs, budget = runs ? Number.POSITIVE_INFINITY : defaultBudgetSeconds, parallel = 1 } = this.#setup
     this.#isSpent = this.#begun === runs || (seconds >= budget && this.#begun >= parallel)
     const again = this.#again.shift()
-    const job = again ?? (this.#isSpent ? undefined : (this.#queue.shift() ?? this.#draw()))
+    const job = again ?? (this.#isSpent ? undefined : (this.#queue.shift() ?? this.#generate()))
     if (job && this.#isKnown(job.plan)) return this.next(seconds)
     if (job && !again) this.#begun += 1
     return job
@@ -76,7 +85,7 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
 
   /** Extends the sweep by the requests that a scout has shown. */
   learn({ plan, fired, events }: Pick<LockRun, "plan" | "fired" | "events">): void {
-    if (!this.#setup.plan && fired.length > 0 && scouts.map(keyOf).includes(keyOf(plan)))
+    if (!this.#setup.plan && fired.length > 0 && discoveryPlans.map(keyOf).includes(keyOf(plan)))
       this.#enqueue([2, 1].flatMap((from) => this.#sweep(plan, events, from)))
   }
 
@@ -100,10 +109,10 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
     // Instances that take turns have shown all their roles already. Only a reconnect is new.
     const isNew = ({ api }: LockTrigger): boolean =>
       before.length === 0 || !takesTurns || api === "connect" || !this.#steps.some((one) => one.api === api)
-    const steps = stepsIn(events).filter((step) => step.from === from && isNew(step))
+    const steps = findRecipeSteps(events).filter((step) => step.from === from && isNew(step))
     return [
-      ...steps.flatMap((step) => sweepOf(before, step, takesTurns)),
-      ...steps.flatMap((step) => racesOf(before, step)),
+      ...steps.flatMap((step) => planLostMessages(before, step, takesTurns)),
+      ...steps.flatMap((step) => planRaces(before, step)),
     ]
   }
 
@@ -118,10 +127,10 @@ export class LockSchedule implements Agenda<LockSetup, LockRun> {
     }
   }
 
-  #draw(): LockJob | undefined {
+  #generate(): LockJob | undefined {
     const { plan: fixed, runs, budget, seed = 1 } = this.#setup
     const kinds = this.#kinds.filter((kind) => !this.#known.some(([first]) => first?.kind === kind))
-    if (fixed || kinds.length === 0 || (!runs && !budget && this.#random >= usualRandomRuns)) return undefined
+    if (fixed || kinds.length === 0 || (!runs && !budget && this.#random >= defaultRandomRuns)) return undefined
     const [plan = []] = fc.sample(fc.noBias(randomPlans(kinds, this.#steps)), {
       seed,
       path: `${this.#random++}`,

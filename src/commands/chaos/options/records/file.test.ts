@@ -2,8 +2,8 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { temporaryFile } from "../../../../../test/temporary-file.ts"
 import { readRecords } from "./file.ts"
-import { itemsIn } from "./json-text.ts"
-import { inputsOf } from "./topics.ts"
+import { splitItems } from "./json-text.ts"
+import { assignToInputs } from "./topics.ts"
 
 function read(text: string, encoding: BufferEncoding = "utf8") {
   const notes: string[] = []
@@ -35,7 +35,7 @@ test("an array may span lines, and hold bytes", () => {
 test("any JSON is split into its items", () => {
   fc.assert(
     fc.property(fc.array(fc.json()), (items) => {
-      expect(itemsIn(`[ ${items.join(" ,\n")}]`)).toEqual(items)
+      expect(splitItems(`[ ${items.join(" ,\n")}]`)).toEqual(items)
     }),
   )
 })
@@ -77,6 +77,8 @@ test.each([
 ])("records of %j for the inputs %j: %s", (topics, input, says) => {
   const notes: string[] = []
   const records = topics.map((topic) => ({ topic, key: "k", value: "v" }))
-  expect(inputsOf([{ file: "f", records }], input, (note) => notes.push(note)).records).toMatchObject([{ topic: "a" }])
+  expect(assignToInputs([{ file: "f", records }], input, (note) => notes.push(note)).records).toMatchObject([
+    { topic: "a" },
+  ])
   expect(notes).toEqual([expect.stringContaining(says)])
 })

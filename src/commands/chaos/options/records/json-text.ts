@@ -1,7 +1,7 @@
 /* JSON as it was typed. `JSON.parse` would round a 64-bit id, and on Node 20 it does not give the source of a value. */
 
 /** Finds the end of the object or array that opens at `start`, and the text between its own commas and colons. */
-export function containerAt(text: string, start = 0): { readonly end: number; readonly parts: readonly string[] } {
+export function scanContainer(text: string, start = 0): { readonly end: number; readonly parts: readonly string[] } {
   const parts: string[] = []
   let depth = 0
   let from = start + 1
@@ -23,11 +23,11 @@ export function containerAt(text: string, start = 0): { readonly end: number; re
 }
 
 /** The items of a valid array, or the alternating names and values of a valid object. */
-export const itemsIn = (json: string): readonly string[] => containerAt(json).parts.map((part) => part.trim())
+export const splitItems = (json: string): readonly string[] => scanContainer(json).parts.map((part) => part.trim())
 
 /** The names and values of a valid object, or of an array in which they alternate. */
-export const membersIn = (json: string): readonly (readonly [name: string, json: string])[] =>
-  itemsIn(json).flatMap((item, at, items) => (at % 2 === 0 ? [[unquoted(item), items[at + 1] ?? "null"]] : []))
+export const splitMembers = (json: string): readonly (readonly [name: string, json: string])[] =>
+  splitItems(json).flatMap((item, at, items) => (at % 2 === 0 ? [[unquote(item), items[at + 1] ?? "null"]] : []))
 
 /** The content of a string. Any other value stays as it is. */
-export const unquoted = (json: string): string => (json.startsWith('"') ? JSON.parse(json) : json)
+export const unquote = (json: string): string => (json.startsWith('"') ? JSON.parse(json) : json)

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer"
 import { formatSuggestion } from "../../../../support/nearest.ts"
 import { truncateLine } from "../../../../support/text.ts"
 import type { InputRecord } from "../types.ts"
-import { itemsIn, membersIn, unquoted } from "./json-text.ts"
+import { splitItems, splitMembers, unquote } from "./json-text.ts"
 
 export type RecordData = string | Uint8Array | null
 type Fields = ReadonlyMap<string, string>
@@ -13,8 +13,8 @@ export interface RecordSource {
   readonly defaultKey: string
   /** With `latin1`, each character stands for one byte. */
   readonly encoding: "utf8" | "latin1"
-  note(says: string): void
-  refuse(says: string): never
+  note(message: string): void
+  refuse(message: string): never
 }
 
 const ownFields = ["key", "value", "headers", "keyBase64", "valueBase64", "headersBase64", "topic", "id"]
@@ -23,14 +23,14 @@ const dumpFields = ["partition", "offset", "tstype", "ts", "timestamp", "broker"
 const base64 = /^[\w+/-]*={0,2}$/
 
 /** Reads valid JSON as a record: one with `key` and `value`, a line of `kcat -J`, or else just a value. */
-export function recordIn(json: string, source: RecordSource): InputRecord<RecordData> {
-  const fields = new Map(json.trimStart().startsWith("{") ? membersIn(json.trim()) : [])
+export function parseRecord(json: string, source: RecordSource): InputRecord<RecordData> {
+  const fields = new Map(json.trimStart().startsWith("{") ? splitMembers(json.trim()) : [])
   const has = (...names: string[]): boolean => names.every((name) => fields.has(name))
-  if (has("key", "payload", "offset")) return recordWith(fromKcat(fields, source), source)
+  if (has("key", "payload", "offset")) return buildRecord(fromKcat(fields, source), source)
   if (has("key", "value") || [...fields.keys()].some((name) => /^(key|value).?b(ase)?64$/i.test(name)))
-    return recordWith(fields, source)
+    return buildRecord(fields, source)
   if (has("key") || has("value")) source.note("an object without both key and value is sent whole, as the value")
-  return { key: source.defaultKey, value: dataIn(json, source) }
+  return { key: source.defaultKey, value: parseData(json, source) }
 }
 
 function fromKcat(fields: Fields, { note, refuse }: RecordSource): Fields {
@@ -43,7 +43,7 @@ function fromKcat(fields: Fields, { note, refuse }: RecordSource): Fields {
   return new Map(kept.map(([name, json]) => [name === "payload" ? "value" : name, json]))
 }
 
-function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordData> {
+function buildRecord(fields: Fields, source: RecordSource): InputRecord<RecordData> {
   const { note, refuse } = source
   const unused = [...fields.keys()].filter((name) => !ownFields.includes(name))
   const unknown = unused.find((name) => !dumpFields.includes(name))
@@ -55,16 +55,16 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
     const text = fields.get(name)
     const encoded = fields.get(`${name}Base64`)
     if (text && encoded) refuse(`expected ${name} or ${name}Base64, found both`)
-    if (encoded) return bytesIn(encoded, source)
-    return text ? dataIn(text, source) : source.defaultKey
+    if (encoded) return parseBase64(encoded, source)
+    return text ? parseData(text, source) : source.defaultKey
   }
   function word(name: string): Readonly<Record<string, string>> {
     const json = fields.get(name) ?? "null"
     if (/^(""|[[{])/.test(json)) refuse(`${name}: expected text that is not empty, found ${truncateLine(json, 60)}`)
-    return json === "null" ? {} : { [name]: unquoted(json) }
+    return json === "null" ? {} : { [name]: unquote(json) }
   }
-  const pairs = Object.entries({ headers: dataIn, headersBase64: bytesIn }).flatMap(([field, read]) =>
-    headersIn(fields.get(field) ?? "null", source).map(
+  const pairs = Object.entries({ headers: parseData, headersBase64: parseBase64 }).flatMap(([field, read]) =>
+    parseHeaders(fields.get(field) ?? "null", source).map(
       ([name, json]) => [Buffer.from(name, source.encoding).toString(), read(json, source)] as const,
     ),
   )
@@ -80,31 +80,31 @@ function recordWith(fields: Fields, source: RecordSource): InputRecord<RecordDat
 }
 
 /** Takes `{"a":"1"}` and `[{"key":"a","value":"1"}]`, and kcat's `["a","1"]` and `{"a":["1"]}`. */
-function headersIn(json: string, { refuse }: RecordSource): readonly (readonly [name: string, json: string])[] {
+function parseHeaders(json: string, { refuse }: RecordSource): readonly (readonly [name: string, json: string])[] {
   const wrong = (): never =>
     refuse(`headers: expected names and values such as {"a":"1"}, found ${truncateLine(json, 60)}`)
   if (json === "null") return []
   if (json.startsWith("{"))
-    return membersIn(json).flatMap(([name, value]) =>
-      (value.startsWith("[") ? itemsIn(value) : [value]).map((one) => [name, one] as const),
+    return splitMembers(json).flatMap(([name, value]) =>
+      (value.startsWith("[") ? splitItems(value) : [value]).map((one) => [name, one] as const),
     )
-  const items = json.startsWith("[") ? itemsIn(json) : wrong()
-  if (items.length % 2 === 0 && items.every((item) => /^["n]/.test(item))) return membersIn(json)
+  const items = json.startsWith("[") ? splitItems(json) : wrong()
+  if (items.length % 2 === 0 && items.every((item) => /^["n]/.test(item))) return splitMembers(json)
   return items.map((item) => {
-    const { key = wrong(), value = wrong() } = Object.fromEntries(membersIn(item))
-    return [unquoted(key), value]
+    const { key = wrong(), value = wrong() } = Object.fromEntries(splitMembers(item))
+    return [unquote(key), value]
   })
 }
 
-function dataIn(json: string, { encoding }: RecordSource): RecordData {
+function parseData(json: string, { encoding }: RecordSource): RecordData {
   if (json === "null") return null
-  const bytes = Buffer.from(unquoted(json), encoding)
+  const bytes = Buffer.from(unquote(json), encoding)
   return isUtf8(bytes) ? bytes.toString() : bytes
 }
 
-function bytesIn(json: string, { refuse }: RecordSource): RecordData {
+function parseBase64(json: string, { refuse }: RecordSource): RecordData {
   if (json === "null") return null
-  const text = unquoted(json).replaceAll("\n", "")
+  const text = unquote(json).replaceAll("\n", "")
   return base64.test(text) && text.length % 4 !== 1
     ? Buffer.from(text, "base64")
     : refuse(`expected base64, found ${truncateLine(json, 60)}`)

@@ -2,26 +2,28 @@ import { groupBy } from "../../../../support/collections.ts"
 import { formatCount, formatList } from "../../../../support/text.ts"
 import { optionError } from "../conflicts.ts"
 import type { ChaosOptions } from "../types.ts"
-import type { Note, Records } from "./file.ts"
+import type { InputRecords, NoteCallback } from "./file.ts"
 
 /** The records of one file or list, and the topic that the user has named for all of them. */
 export interface RecordSet {
   readonly topic?: string | undefined
   readonly file: string
-  readonly records: Records
+  readonly records: InputRecords
 }
 
-const topicsOf = (records: Records): readonly string[] => [...new Set(records.flatMap(({ topic }) => topic ?? []))]
+const topicsOf = (records: InputRecords): readonly string[] => [...new Set(records.flatMap(({ topic }) => topic ?? []))]
 
 /** Assigns records to input topics. Without `given` topics, those of the records are the inputs. */
-export function inputsOf(
+export function assignToInputs(
   sets: readonly RecordSet[],
   given: ChaosOptions["input"],
-  note: Note,
+  note: NoteCallback,
 ): Pick<ChaosOptions, "input" | "records"> {
   const input = [...new Set([given ?? sets.flatMap(({ topic, records }) => topic ?? topicsOf(records))].flat())]
-  const topicOf = (record: Records[number] | undefined): string | undefined => record?.topic ?? input[0]
-  const lists = sets.map(({ topic, records }) => (topic ? sentTo(topic, records) : fitted(records, input, note)))
+  const topicOf = (record: InputRecords[number] | undefined): string | undefined => record?.topic ?? input[0]
+  const lists = sets.map(({ topic, records }) =>
+    topic ? withTopic(topic, records) : fitToInputs(records, input, note),
+  )
   // Files for different topics take turns, so that each topic has records during the faults.
   const records = [...groupBy(lists, ([first]) => topicOf(first)).values()]
     .flatMap((same) => same.flat().map((record, at, { length }) => ({ record, turn: at / length })))
@@ -33,10 +35,11 @@ export function inputsOf(
   return { input, records }
 }
 
-const sentTo = (topic: string | undefined, records: Records): Records => records.map((record) => ({ ...record, topic }))
+const withTopic = (topic: string | undefined, records: InputRecords): InputRecords =>
+  records.map((record) => ({ ...record, topic }))
 
 /** A dump may come from a topic of another name, or hold more topics than the application reads. */
-function fitted(records: Records, input: readonly string[], note: Note): Records {
+function fitToInputs(records: InputRecords, input: readonly string[], note: NoteCallback): InputRecords {
   const others = topicsOf(records).filter((topic) => !input.includes(topic))
   const kept = records.filter(({ topic }) => !topic || input.includes(topic))
   if (others.length === 0) return records
@@ -52,5 +55,5 @@ function fitted(records: Records, input: readonly string[], note: Note): Records
       `expected records of ${formatList(input, "or")}, found ${formatList(others)}. To choose their topic, write TOPIC=FILE`,
     )
   note(`the records of ${others[0]} are sent to ${input[0]}`)
-  return sentTo(input[0], records)
+  return withTopic(input[0], records)
 }

@@ -1,8 +1,8 @@
 import { invariant } from "../../../../support/errors.ts"
-import { split } from "../../../../wire/recorder/kafka/calls/call.ts"
+import { splitPartitionName } from "../../../../wire/recorder/kafka/calls/call.ts"
 import { metadata } from "../../../../wire/recorder/kafka/calls/topics.ts"
 import { KafkaClient } from "../../../../wire/recorder/kafka/client.ts"
-import { Router } from "../../../../wire/recorder/kafka/router.ts"
+import { KafkaRouter } from "../../../../wire/recorder/kafka/router.ts"
 import type { TestedBrokers } from "../../kafka/brokers.ts"
 import type { LeaderAddress } from "../../options.ts"
 import { BlockedError, MissingResponseError } from "../../server.ts"
@@ -23,8 +23,8 @@ const oneReplica =
 export class KafkaWorkload implements ConcurrentWorkload {
   readonly #brokers: TestedBrokers
   readonly #assignment: WorkloadContext
-  readonly #routers: Router[] = []
-  readonly #admin: Router
+  readonly #routers: KafkaRouter[] = []
+  readonly #admin: KafkaRouter
   #created: WorkloadTopics | undefined
   #clients: WorkloadClients | undefined
 
@@ -75,7 +75,7 @@ export class KafkaWorkload implements ConcurrentWorkload {
   async leader(): Promise<LeaderAddress | undefined> {
     const [partition] = this.#topics.partitions
     const admin = this.#admin
-    admin.learn(await admin.client.send(admin.anyBroker(), metadata([split(partition)[0]])))
+    admin.learn(await admin.client.send(admin.anyBroker(), metadata([splitPartitionName(partition)[0]])))
     const id = admin.leaderOf(partition) ?? -1
     const address = this.#brokers.addresses.get(id)
     return address && { id, host: address.host, port: address.port }
@@ -95,7 +95,7 @@ export class KafkaWorkload implements ConcurrentWorkload {
   async readToEnd(deadline: PhaseDeadline): Promise<void> {
     const lag = this.#assignment.timeout / lagDivisor
     let count = 0
-    const reader = (): Router => this.#connect(`final${++count}`)
+    const reader = (): KafkaRouter => this.#connect(`final${++count}`)
     await Promise.all([
       ...this.#topics.partitions.map((partition) => readPartition(reader(), partition, lag, deadline)),
       ...[...(this.#clients?.groups ?? [])].map(([group, partitions]) =>
@@ -113,14 +113,14 @@ export class KafkaWorkload implements ConcurrentWorkload {
     return this.#created
   }
 
-  #connect(process: string): Router {
+  #connect(process: string): KafkaRouter {
     const connect = (broker: number) =>
       this.#brokers.connect(broker).catch((error: unknown) => {
         if (error instanceof MissingResponseError || error instanceof BlockedError) return undefined
         throw error
       })
     const onThrottled = this.#brokers.noteThrottling.bind(this.#brokers)
-    const router = new Router(
+    const router = new KafkaRouter(
       new KafkaClient({ connect, onThrottled }, this.#assignment.history, process),
       this.#brokers.ids,
     )

@@ -1,7 +1,12 @@
-import type { Outcome } from "../../../../wire/recorder/history.ts"
-import { type Partition, split } from "../../../../wire/recorder/kafka/calls/call.ts"
-import { createTopic, type Leaders, metadata, topicSettings } from "../../../../wire/recorder/kafka/calls/topics.ts"
-import type { Router } from "../../../../wire/recorder/kafka/router.ts"
+import type { RecordedOutcome } from "../../../../wire/recorder/history.ts"
+import { splitPartitionName, type TopicPartitionName } from "../../../../wire/recorder/kafka/calls/call.ts"
+import {
+  createTopic,
+  metadata,
+  type TopicLeaders,
+  topicSettings,
+} from "../../../../wire/recorder/kafka/calls/topics.ts"
+import type { KafkaRouter } from "../../../../wire/recorder/kafka/router.ts"
 import type { TestedBrokers } from "../../kafka/brokers.ts"
 import type { TopicTemplate } from "../../kafka/terms/terms.ts"
 import type { PhaseDeadline } from "../deadline.ts"
@@ -15,7 +20,7 @@ const refusals = ["INVALID_CONFIG", "INVALID_REPLICATION_FACTOR", "INVALID_REQUE
 export interface WorkloadTopics {
   readonly partitions: WorkloadPartitions
   /** How many replicas each partition had in sync at the start. */
-  readonly inSync: ReadonlyMap<Partition, number>
+  readonly inSync: ReadonlyMap<TopicPartitionName, number>
   /** For the header of the history. A setting that the server does not show is absent. */
   readonly config: {
     readonly replicationFactor: number
@@ -27,10 +32,10 @@ export interface WorkloadTopics {
 /** Makes one topic, or several if the server gives each too few partitions. */
 export async function createTopics(
   brokers: TestedBrokers,
-  router: Router,
+  router: KafkaRouter,
   deadline: PhaseDeadline,
 ): Promise<WorkloadTopics> {
-  const inSync = new Map<Partition, number>()
+  const inSync = new Map<TopicPartitionName, number>()
   let config: WorkloadTopics["config"] = { replicationFactor: 1 }
   while (inSync.size < partitionCount) {
     const { topic } = brokers.newLink()
@@ -39,7 +44,7 @@ export async function createTopics(
     if (canCreate) await create(router, topic, brokers.constraints.form, deadline)
     const { partitions } = await deadline.retry(
       `the leaders of ${topic}`,
-      async (): Promise<Outcome<Leaders["topics"][number]>> => {
+      async (): Promise<RecordedOutcome<TopicLeaders["topics"][number]>> => {
         const response = await router.client.send(router.anyBroker(), metadata([topic], !canCreate))
         if (response.type !== "ok") return response
         const seen = response.topics.find(
@@ -59,7 +64,7 @@ export async function createTopics(
 }
 
 /** With ZooKeeper, only the controller creates topics. So each try goes to the next broker. */
-async function create(router: Router, topic: string, form: TopicTemplate, deadline: PhaseDeadline): Promise<void> {
+async function create(router: KafkaRouter, topic: string, form: TopicTemplate, deadline: PhaseDeadline): Promise<void> {
   const durable = {
     "min.insync.replicas": `${Math.min(2, form.replicationFactor)}`,
     "unclean.leader.election.enable": "false",
@@ -73,7 +78,7 @@ async function create(router: Router, topic: string, form: TopicTemplate, deadli
     createTopic(topic, partitions, form),
     createTopic(topic, form.partitions ?? 2, form),
   ]
-  await deadline.retry(`the topic ${topic}`, async (): Promise<Outcome<unknown>> => {
+  await deadline.retry(`the topic ${topic}`, async (): Promise<RecordedOutcome<unknown>> => {
     const response = await router.client.send(router.anyBroker(), attempts[0] ?? createTopic(topic, partitionCount))
     if (response.type === "ok" || response.error === "TOPIC_ALREADY_EXISTS") return { type: "ok" }
     if (refusals.includes(response.error ?? "")) attempts.shift()
@@ -82,7 +87,7 @@ async function create(router: Router, topic: string, form: TopicTemplate, deadli
 }
 
 async function readTopicSettings(
-  router: Router,
+  router: KafkaRouter,
   topic: string,
 ): Promise<Omit<WorkloadTopics["config"], "replicationFactor">> {
   const response = await router.atLeader(`${topic}-0`, (leader) => router.client.send(leader, topicSettings(topic)))
@@ -98,13 +103,16 @@ async function readTopicSettings(
 /** Whether a broker shows a leader for each partition, and as many replicas in sync as at the start. */
 export async function checkRecovered(
   broker: number,
-  { client }: Router,
+  { client }: KafkaRouter,
   { inSync }: WorkloadTopics,
-): Promise<Outcome<unknown>> {
-  const response = await client.send(broker, metadata([...new Set([...inSync.keys()].map((one) => split(one)[0]))]))
+): Promise<RecordedOutcome<unknown>> {
+  const response = await client.send(
+    broker,
+    metadata([...new Set([...inSync.keys()].map((one) => splitPartitionName(one)[0]))]),
+  )
   if (response.type !== "ok") return response
   for (const [name, count] of inSync) {
-    const [topic, index] = split(name)
+    const [topic, index] = splitPartitionName(name)
     const seen = response.topics
       .find((one) => one.name === topic)
       ?.partitions.find(({ partition }) => partition === index)

@@ -1,10 +1,14 @@
 import { formatList } from "../../../../support/text.ts"
-import type { Address, Tls } from "../../../../wire/dial.ts"
-import type { Outcome } from "../../../../wire/recorder/history.ts"
-import { type Habits, ZooKeeperClient, type ZooKeeperServer } from "../../../../wire/recorder/zookeeper.ts"
-import { addressText } from "../../../../wire/url.ts"
-import { modeAt } from "../../../../wire/zookeeper/mode.ts"
-import type { Forms } from "../../../../wire/zookeeper/operations.ts"
+import type { Address, TlsSettings } from "../../../../wire/dial.ts"
+import type { RecordedOutcome } from "../../../../wire/recorder/history.ts"
+import {
+  ZooKeeperClient,
+  type ZooKeeperClientOptions,
+  type ZooKeeperEndpoint,
+} from "../../../../wire/recorder/zookeeper.ts"
+import { formatAddress } from "../../../../wire/url.ts"
+import { fetchServerMode } from "../../../../wire/zookeeper/mode.ts"
+import type { OpcodeVariants } from "../../../../wire/zookeeper/operations.ts"
 import type { LeaderAddress } from "../../options.ts"
 import type { PhaseDeadline } from "../deadline.ts"
 import { pick } from "../random.ts"
@@ -14,8 +18,8 @@ import { work } from "./work.ts"
 /** Where the clients may work. */
 export interface ZooKeeperWorkloadTarget {
   readonly addresses: readonly Address[]
-  readonly tls?: Tls | undefined
-  readonly forms: Forms
+  readonly tls?: TlsSettings | undefined
+  readonly forms: OpcodeVariants
   /** A node that does not exist yet. Its parent does. */
   readonly root: string
 }
@@ -36,10 +40,10 @@ const rulesAbout = {
 
 /** Four sessions that work on the same few nodes. */
 export class ZooKeeperWorkload implements ConcurrentWorkload {
-  readonly #servers: readonly ZooKeeperServer[]
+  readonly #servers: readonly ZooKeeperEndpoint[]
   readonly #root: string
   readonly #assignment: WorkloadContext
-  readonly #clientOptions: Habits
+  readonly #clientOptions: ZooKeeperClientOptions
   readonly #clients: ZooKeeperClient[] = []
 
   constructor({ addresses, tls, forms, root }: ZooKeeperWorkloadTarget, assignment: WorkloadContext) {
@@ -86,7 +90,9 @@ export class ZooKeeperWorkload implements ConcurrentWorkload {
   }
 
   async leader(): Promise<LeaderAddress | undefined> {
-    const modes = await Promise.all(this.#servers.map(({ address, tls }) => modeAt(address, { timeout: 2000, tls })))
+    const modes = await Promise.all(
+      this.#servers.map(({ address, tls }) => fetchServerMode(address, { timeout: 2000, tls })),
+    )
     return this.#servers.find((_, index) => modes[index] === "leader" || modes[index] === "standalone")?.address
   }
 
@@ -106,7 +112,7 @@ export class ZooKeeperWorkload implements ConcurrentWorkload {
   }
 
   async readToEnd(deadline: PhaseDeadline): Promise<void> {
-    const read = async (client: ZooKeeperClient): Promise<Outcome<unknown>> => {
+    const read = async (client: ZooKeeperClient): Promise<RecordedOutcome<unknown>> => {
       const synced = await client.run({ f: "sync", path: this.#root })
       return synced.type === "ok" ? readTree(client, this.#root) : synced
     }
@@ -126,12 +132,12 @@ export class ZooKeeperWorkload implements ConcurrentWorkload {
 
   /** Does something in a new session at one server, until it succeeds. */
   async #visit(
-    server: ZooKeeperServer,
+    server: ZooKeeperEndpoint,
     deadline: PhaseDeadline,
-    act: (client: ZooKeeperClient) => Promise<Outcome<unknown>>,
+    act: (client: ZooKeeperClient) => Promise<RecordedOutcome<unknown>>,
   ): Promise<void> {
     const client = this.#client(`visitor${this.#clients.length}`)
-    await deadline.retry(addressText(server.address), async (): Promise<Outcome<unknown>> => {
+    await deadline.retry(formatAddress(server.address), async (): Promise<RecordedOutcome<unknown>> => {
       await client.connect(server)
       const outcome = client.isConnected ? await act(client) : ({ type: "fail", error: "no session" } as const)
       await client.close()
@@ -141,7 +147,7 @@ export class ZooKeeperWorkload implements ConcurrentWorkload {
 }
 
 /** Reads a node and all below it. The node may be gone: it was ephemeral, or the server has lost it. The checker knows which. */
-async function readTree(client: ZooKeeperClient, path: string): Promise<Outcome<unknown>> {
+async function readTree(client: ZooKeeperClient, path: string): Promise<RecordedOutcome<unknown>> {
   const [data, listing] = await Promise.all([
     client.run({ f: "get", path, final: true }),
     client.run({ f: "children", path, final: true }),

@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import type { Operation, WriteOperation } from "../../../../wire/zookeeper/operations.ts"
+import type { WriteOperation, ZooKeeperWireOperation } from "../../../../wire/zookeeper/operations.ts"
 import { weighted } from "../random.ts"
 
 /** What a client does next. */
@@ -66,7 +66,7 @@ export function createOperation(
   { f, path, other, version, ephemeral, sequential, watch, own }: ZooKeeperClientStep,
   root: string,
   value: string,
-): Operation {
+): ZooKeeperWireOperation {
   const at = { path: `${root}${path}` }
   const expected = version === undefined ? {} : { version }
   const create = {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import { sessionTimeout, type ZooKeeperClient, type ZooKeeperServer } from "../../../../wire/recorder/zookeeper.ts"
+import { sessionTimeout, type ZooKeeperClient, type ZooKeeperEndpoint } from "../../../../wire/recorder/zookeeper.ts"
 import { startTimer } from "../deadline.ts"
 import { generateForever, pick } from "../random.ts"
 import {
@@ -16,7 +16,7 @@ const timeoutsToExpire = 1.5
 export interface ZooKeeperClientWork {
   readonly seed: number
   readonly name: string
-  readonly servers: readonly ZooKeeperServer[]
+  readonly servers: readonly ZooKeeperEndpoint[]
   readonly root: string
   readonly uses: ZooKeeperFeatureFlags
   /** Whether the client stays away until its session expires. That takes seconds, so others must go on. */

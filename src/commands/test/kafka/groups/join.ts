@@ -5,7 +5,7 @@ import {
   type JoinRound,
   metadataOf,
 } from "../../../../oracle/strict/kafka/operations/groups.ts"
-import type { Answers } from "../../../../wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import type { KafkaRunLink } from "../link.ts"
 import { toRejection } from "../refusal.ts"
 import type { ClusterConstraints } from "../terms/terms.ts"
@@ -19,7 +19,7 @@ const initialDelay = ({ settings, sessionTimeout }: ClusterConstraints): number 
 
 interface Joined extends Pick<JoinRound, "idRequired"> {
   readonly name: string
-  readonly answer: Answers["JoinGroup"]
+  readonly answer: KafkaResponses["JoinGroup"]
 }
 
 /** Joins as a client does: again with the id that the first response gives. */
@@ -38,7 +38,7 @@ function join(
   if (instance !== undefined) minVersion = 5
   const sendOptions = { minVersion, channel: `member ${channel}`, waits: initialDelay(constraints) }
   const needsId = !group.memberIds.has(name) && instance === undefined && link.version("JoinGroup", sendOptions) >= 4
-  const send = async (broker: number): Promise<Answers["JoinGroup"]> => {
+  const send = async (broker: number): Promise<KafkaResponses["JoinGroup"]> => {
     const request = {
       ...group.identify(member),
       sessionTimeoutMs,
@@ -70,7 +70,7 @@ async function mergeJoinResponses(
 ): Promise<StrictResponse<JoinRound>> {
   const joined = await allUnlessRefused(joins)
   if ("error" in joined) return joined
-  const distinct = <Value>(of: (answer: Answers["JoinGroup"]) => Value): Value[] => [
+  const distinct = <Value>(of: (answer: KafkaResponses["JoinGroup"]) => Value): Value[] => [
     ...new Set(joined.map(({ answer }) => of(answer))),
   ]
   const generations = distinct(({ generationId }) => generationId)

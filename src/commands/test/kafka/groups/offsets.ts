@@ -1,7 +1,7 @@
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import { largeMetadata } from "../../../../oracle/strict/kafka/groups/offsets.ts"
 import type { OffsetOperations } from "../../../../oracle/strict/kafka/operations/offsets.ts"
-import { Garbled } from "../../../../wire/garbled.ts"
+import { DecodeError } from "../../../../wire/garbled.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
@@ -52,7 +52,7 @@ async function commit(
   const { topics } = await link.call(broker, "OffsetCommit", request, { minVersion, maxVersion: lastVersion(link) })
   const answered = topics.flatMap((topic) => topic.partitions)
   if (answered.length !== offsets.length)
-    throw new Garbled(`expected a response for ${offsets.length} partitions, found ${answered.length}`)
+    throw new DecodeError(`expected a response for ${offsets.length} partitions, found ${answered.length}`)
   return toRejection(...answered.map(({ errorCode }) => errorCode)) ?? {}
 }
 

@@ -5,7 +5,7 @@ import type {
   StrictFetchResponse,
 } from "../../../../oracle/strict/kafka/operations/logs.ts"
 import { errorName } from "../../../../wire/kafka/errors.ts"
-import { type Answers, namedVersions, type Requests } from "../../../../wire/kafka/messages.ts"
+import { type KafkaRequests, type KafkaResponses, namedVersions } from "../../../../wire/kafka/messages.ts"
 import { magicOf } from "../../../../wire/kafka/records.ts"
 import { BlockedError, NotOfferedError } from "../../server.ts"
 import type { KafkaCalls } from "../calls.ts"
@@ -37,7 +37,7 @@ export function buildRequest(
   link: KafkaRunLink,
   positions: readonly StrictFetchPosition[],
   options: TestFetchOptions,
-): Requests["Fetch"] {
+): KafkaRequests["Fetch"] {
   const { wait, maxBytes = noLimit, isolation, topicId = topicIdOf(link) ?? "" } = options
   const partitions = positions.map(({ partition, offset }) => ({
     partition,
@@ -54,7 +54,7 @@ const noConversion = ["UNSUPPORTED_VERSION", "UNSUPPORTED_COMPRESSION_TYPE"]
 /** Above its quota, a fetch gets a response without partitions. Version 0 does not say why. */
 export function refuseThrottled(
   link: KafkaRunLink,
-  { responses, throttleTimeMs }: Answers["Fetch"],
+  { responses, throttleTimeMs }: KafkaResponses["Fetch"],
   version: number,
 ): void {
   if (responses.length > 0) return
@@ -69,7 +69,7 @@ export function refuseThrottled(
 
 export function readResult(
   link: KafkaRunLink,
-  response: Answers["Fetch"],
+  response: KafkaResponses["Fetch"],
   fetch: StrictFetchRequest,
   version: number,
 ): StrictResponse<StrictFetchResponse> {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util"
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
-import { type Answers, type Api, apis, clientId, only } from "../../../../wire/kafka/messages.ts"
+import { type Api, apis, clientId, type KafkaResponses, only } from "../../../../wire/kafka/messages.ts"
 import { commonVersions } from "../../../../wire/kafka/negotiation.ts"
 import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink, KafkaSendOptions } from "../link.ts"
@@ -39,7 +39,7 @@ export async function describe(
   return toRejection(response.errorCode) ?? readDescription(link, response)
 }
 
-function readDescription({ brokers }: KafkaRunLink, response: Answers["Metadata"]): TopicDescription {
+function readDescription({ brokers }: KafkaRunLink, response: KafkaResponses["Metadata"]): TopicDescription {
   const { errorCode, topicId, partitions } = only(response.topics)
   const sorted = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex)
   return (

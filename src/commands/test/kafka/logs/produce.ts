@@ -1,6 +1,6 @@
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { StrictBatch, StrictProduceRequest } from "../../../../oracle/strict/kafka/operations/logs.ts"
-import { type Answers, only, type Requests } from "../../../../wire/kafka/messages.ts"
+import { type KafkaRequests, type KafkaResponses, only } from "../../../../wire/kafka/messages.ts"
 import { newBatch } from "../../../../wire/kafka/records/batch.ts"
 import { magicOf, writeBatches } from "../../../../wire/kafka/records.ts"
 import { NotOfferedError } from "../../server.ts"
@@ -63,7 +63,7 @@ function buildRequest(
   batches: readonly StrictBatch[],
   options: ProduceCallOptions,
   version: number,
-): Requests["Produce"] {
+): KafkaRequests["Produce"] {
   link.require("records")
   if (batches.some(({ records }) => records.some(isLarge))) link.require("largeRecords")
   link.hasZstd ||= options.compression === "zstd"
@@ -79,7 +79,7 @@ function buildRequest(
   }
 }
 
-function readResult({ responses }: Answers["Produce"], { partition }: StrictBatch): Result {
+function readResult({ responses }: KafkaResponses["Produce"], { partition }: StrictBatch): Result {
   const parts = responses.flatMap(({ partitionResponses }) => partitionResponses)
   const { errorCode, baseOffset } = findPartition(partition, parts, ({ index }) => index)
   return toRejection(errorCode) ?? { offset: baseOffset }
@@ -122,7 +122,7 @@ async function sendOnly(
   connection.sendOnly("Produce", request, { version })
   // A broker answers in order, so a response to the write would come before this one.
   const next = await connection.call("ApiVersions", {}, { maxVersion: 2 })
-  const answered = connection.trouble?.kind === "answeredSendOnly"
+  const answered = connection.failure?.kind === "answeredSendOnly"
   if (typeof next === "string" && !answered)
     throw link.lines.explainNoResponse(connection, `the request after Produce v${version}`)
   return { answered }

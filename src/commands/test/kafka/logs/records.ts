@@ -3,7 +3,7 @@ import type {
   StrictFetchResponse,
   StrictRecord,
 } from "../../../../oracle/strict/kafka/operations/logs.ts"
-import { type Batch, isData, type NewRecord } from "../../../../wire/kafka/records/batch.ts"
+import { isData, type NewWireRecord, type WireBatch } from "../../../../wire/kafka/records/batch.ts"
 import { readBatches, withoutAborted } from "../../../../wire/kafka/records.ts"
 import type { KafkaRunLink } from "../link.ts"
 
@@ -33,7 +33,7 @@ export const timestampOf = ({ began }: KafkaRunLink, time: number | null): numbe
 export const timeOf = ({ began }: KafkaRunLink, timestamp: number): number | null =>
   timestamp < 0 ? null : timestamp - began
 
-export const toWireRecord = (link: KafkaRunLink, { key, value, headers, time }: StrictRecord): NewRecord => ({
+export const toWireRecord = (link: KafkaRunLink, { key, value, headers, time }: StrictRecord): NewWireRecord => ({
   key,
   value: value === null ? null : encode(value),
   headers,
@@ -50,7 +50,7 @@ export function consume(
   link: KafkaRunLink,
   sent: Sent,
   { offset: from, isolation }: Pick<StrictFetchRequest, "offset" | "isolation">,
-  magic: Batch["magic"],
+  magic: WireBatch["magic"],
 ): Pick<StrictFetchResponse, "records" | "next" | "keys" | "headers" | "times"> {
   const all = readBatches(sent.records)
   const batches =

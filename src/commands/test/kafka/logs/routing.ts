@@ -1,4 +1,4 @@
-import { Garbled } from "../../../../wire/garbled.ts"
+import { DecodeError } from "../../../../wire/garbled.ts"
 import { uuid } from "../../../../wire/kafka/fields.ts"
 import { type Api, namedVersions } from "../../../../wire/kafka/messages.ts"
 import type { KafkaRunLink } from "../link.ts"
@@ -31,6 +31,6 @@ export async function sendToLeaders<Item extends { readonly partition: number },
 /** The part of a response for a partition that the request has named. */
 export function findPartition<Part>(partition: number, parts: readonly Part[], indexOf: (part: Part) => number): Part {
   const part = parts.find((one) => indexOf(one) === partition)
-  if (part === undefined) throw new Garbled(`the response has no entry for partition ${partition}`)
+  if (part === undefined) throw new DecodeError(`the response has no entry for partition ${partition}`)
   return part
 }

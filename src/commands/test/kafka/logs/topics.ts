@@ -1,6 +1,6 @@
 import type { StrictResponse } from "../../../../oracle/strict/core/exchange.ts"
 import type { TopicOperations } from "../../../../oracle/strict/kafka/operations/topics.ts"
-import type { Answers } from "../../../../wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import { only } from "../../../../wire/kafka/messages.ts"
 import type { KafkaCalls } from "../calls.ts"
 import type { KafkaRunLink } from "../link.ts"
@@ -22,7 +22,7 @@ type NewTopic = TopicOperations["tryTopic"]["request"] & Partial<Pick<TopicTempl
 export async function sendCreate(
   link: KafkaRunLink,
   request: NewTopic,
-): Promise<Answers["CreateTopics"]["topics"][number]> {
+): Promise<KafkaResponses["CreateTopics"]["topics"][number]> {
   const {
     constraints: { form },
     timeout,

@@ -1,5 +1,5 @@
-import { Garbled } from "../../../../wire/garbled.ts"
-import type { Answers, Api, Requests } from "../../../../wire/kafka/messages.ts"
+import { DecodeError } from "../../../../wire/garbled.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import { BlockedError, MissingResponseError, NotOfferedError, TestStoppedError } from "../../server.ts"
 import type { TestedBrokers } from "../brokers.ts"
 import { createCalls, type KafkaCalls } from "../calls.ts"
@@ -47,7 +47,7 @@ async function findBlocker(work: () => Promise<unknown>): Promise<string | undef
     await work()
   } catch (error) {
     if (error instanceof BlockedError) return error.isHarmless ? undefined : error.message
-    if (![MissingResponseError, NotOfferedError, TestStoppedError, Garbled].some((kind) => error instanceof kind))
+    if (![MissingResponseError, NotOfferedError, TestStoppedError, DecodeError].some((kind) => error instanceof kind))
       throw error
   }
   return undefined
@@ -55,7 +55,11 @@ async function findBlocker(work: () => Promise<unknown>): Promise<string | undef
 
 async function readSettings(link: KafkaRunLink): Promise<void> {
   const { ids, first, constraints } = link.brokers
-  const ask = async <A extends Api>(broker: number, api: A, request: Requests[A]): Promise<Answers[A] | undefined> => {
+  const ask = async <A extends Api>(
+    broker: number,
+    api: A,
+    request: KafkaRequests[A],
+  ): Promise<KafkaResponses[A] | undefined> => {
     const response = await (await link.connection(broker)).call(api, request)
     return typeof response === "string" ? undefined : response
   }

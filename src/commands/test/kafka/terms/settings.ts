@@ -1,6 +1,6 @@
 import { printable } from "../../../../oracle/strict/core/text.ts"
 import { errorName } from "../../../../wire/kafka/errors.ts"
-import type { Answers } from "../../../../wire/kafka/messages.ts"
+import type { KafkaResponses } from "../../../../wire/kafka/messages.ts"
 import { BlockedError } from "../../server.ts"
 
 type Entry = readonly [name: string, value: string]
@@ -22,7 +22,7 @@ export class DescribedConfigs {
   }
 
   static from(
-    results: Answers["DescribeConfigs"]["results"],
+    results: KafkaResponses["DescribeConfigs"]["results"],
     right: string,
     more: readonly Entry[] = [],
   ): DescribedConfigs {

@@ -1,24 +1,24 @@
 import type { CallOptions } from "../../../kafka/connection.ts"
-import type { Answers, Api, Requests } from "../../../kafka/messages.ts"
+import type { Api, KafkaRequests, KafkaResponses } from "../../../kafka/messages.ts"
 
 /** One request, and how a history shows it and its response. */
-export interface Call<A extends Api, Observed> extends CallOptions {
+export interface KafkaCall<A extends Api, Observed> extends CallOptions {
   readonly f: string
   /** What the history shows of the request. */
   readonly seen: { readonly [name: string]: unknown }
   readonly api: A
-  readonly request: Requests[A]
-  readonly read: (answer: Answers[A]) => Observed & { readonly errorCode: number }
+  readonly request: KafkaRequests[A]
+  readonly read: (response: KafkaResponses[A]) => Observed & { readonly errorCode: number }
   /** For writes: the errors after which it may have happened nevertheless. A read that gets no response has failed. */
   readonly uncertain?: readonly string[]
 }
 
 /** Infers the types of a call from its fields. */
-export function call<A extends Api, Observed>(fields: Call<A, Observed>): Call<A, Observed> {
+export function call<A extends Api, Observed>(fields: KafkaCall<A, Observed>): KafkaCall<A, Observed> {
   return fields
 }
 
-export const uncertain = [
+export const uncertainErrors = [
   "NETWORK_EXCEPTION",
   "REQUEST_TIMED_OUT",
   "UNKNOWN_SERVER_ERROR",
@@ -28,8 +28,8 @@ export const uncertain = [
 ]
 
 /** With acks=all, a leader appends first, and may lose leadership while it waits for the followers. So may a coordinator. */
-export const uncertainWithAll = [
-  ...uncertain,
+export const uncertainErrorsWithAcksAll = [
+  ...uncertainErrors,
   "NOT_LEADER_OR_FOLLOWER",
   "LEADER_NOT_AVAILABLE",
   "UNKNOWN_TOPIC_OR_PARTITION",
@@ -38,9 +38,9 @@ export const uncertainWithAll = [
 ]
 
 /** `orders-0`, as people write it. */
-export type Partition = `${string}-${number}`
+export type TopicPartitionName = `${string}-${number}`
 
-export function split(partition: Partition): readonly [topic: string, index: number] {
+export function splitPartitionName(partition: TopicPartitionName): readonly [topic: string, index: number] {
   const dash = partition.lastIndexOf("-")
   return [partition.slice(0, dash), Number(partition.slice(dash + 1))]
 }

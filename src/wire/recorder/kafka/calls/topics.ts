@@ -1,12 +1,15 @@
-import { only, type PartitionMetadata } from "../../../kafka/messages.ts"
-import { call, uncertain } from "./call.ts"
+import { only, type WirePartitionMetadata } from "../../../kafka/messages.ts"
+import { call, uncertainErrors } from "./call.ts"
 
-function seenOf({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }: PartitionMetadata) {
+function toHistoryPartition({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }: WirePartitionMetadata) {
   return { partition: partitionIndex, leader: leaderId, epoch: leaderEpoch, replicas: replicaNodes, isr: isrNodes }
 }
 
-export interface Leaders {
-  readonly topics: readonly { readonly name: string; readonly partitions: readonly ReturnType<typeof seenOf>[] }[]
+export interface TopicLeaders {
+  readonly topics: readonly {
+    readonly name: string
+    readonly partitions: readonly ReturnType<typeof toHistoryPartition>[]
+  }[]
 }
 
 /** What a server believes of some topics. */
@@ -18,23 +21,27 @@ export function metadata(topics: readonly string[], allowAutoTopicCreation = fal
     // The first phase tests each version. librdkafka's mock cluster garbles the newest, which adds nothing that we need.
     maxVersion: 12,
     request: { topics: topics.map((name) => ({ name })), allowAutoTopicCreation },
-    read: (answer) => ({
+    read: (response) => ({
       errorCode: 0,
-      brokers: answer.brokers.map(({ nodeId }) => nodeId),
-      topics: answer.topics
+      brokers: response.brokers.map(({ nodeId }) => nodeId),
+      topics: response.topics
         .filter(({ errorCode, name }) => errorCode === 0 && topics.includes(name ?? ""))
-        .map(({ name, topicId, partitions }) => ({ name, id: topicId, partitions: partitions.map(seenOf) })),
+        .map(({ name, topicId, partitions }) => ({
+          name,
+          id: topicId,
+          partitions: partitions.map(toHistoryPartition),
+        })),
     }),
   })
 }
 
 /** How a topic is to be replicated. Without it, the server chooses. */
-export interface Replication {
+export interface TopicReplication {
   readonly replicationFactor: number
   readonly configs: Readonly<Record<string, string>>
 }
 
-export function createTopic(topic: string, partitions: number, replication?: Replication) {
+export function createTopic(topic: string, partitions: number, replication?: TopicReplication) {
   const { replicationFactor = -1, configs = {} } = replication ?? {}
   const settings = Object.entries(configs).map(([name, value]) => ({ name, value }))
   return call({
@@ -46,7 +53,7 @@ export function createTopic(topic: string, partitions: number, replication?: Rep
       timeoutMs: 2500,
     },
     read: ({ topics }) => ({ errorCode: only(topics).errorCode }),
-    uncertain,
+    uncertain: uncertainErrors,
   })
 }
 

@@ -1,10 +1,10 @@
 import { only } from "../../../kafka/messages.ts"
-import { call, type Partition, split, uncertainWithAll } from "./call.ts"
+import { call, splitPartitionName, type TopicPartitionName, uncertainErrorsWithAcksAll } from "./call.ts"
 import { commitOffset } from "./groups.ts"
-import type { Position } from "./logs.ts"
+import type { PartitionPosition } from "./logs.ts"
 
 /** One instance of a transactional producer. */
-export interface Instance {
+export interface ProducerInstance {
   readonly transactionalId: string
   readonly producerId: bigint
   readonly producerEpoch: number
@@ -15,7 +15,7 @@ function withProducer({
   errorCode,
   producerId,
   producerEpoch,
-}: Omit<Instance, "transactionalId"> & { errorCode: number }) {
+}: Omit<ProducerInstance, "transactionalId"> & { errorCode: number }) {
   return { errorCode, producer: { id: `${producerId}`, epoch: producerEpoch } }
 }
 
@@ -27,12 +27,12 @@ export function initProducer(transactionalId?: string, transactionTimeoutMs = 60
     api: "InitProducerId",
     request: { transactionalId: transactionalId ?? null, transactionTimeoutMs },
     read: withProducer,
-    uncertain: uncertainWithAll,
+    uncertain: uncertainErrorsWithAcksAll,
   })
 }
 
-export function addPartition(instance: Instance, partition: Partition) {
-  const [name, index] = split(partition)
+export function addPartition(instance: ProducerInstance, partition: TopicPartitionName) {
+  const [name, index] = splitPartitionName(partition)
   return call({
     f: "add-partition",
     seen: { partition },
@@ -42,7 +42,7 @@ export function addPartition(instance: Instance, partition: Partition) {
   })
 }
 
-export function addGroup(instance: Instance, group: string) {
+export function addGroup(instance: ProducerInstance, group: string) {
   return call({
     f: "add-group",
     seen: { group },
@@ -52,19 +52,19 @@ export function addGroup(instance: Instance, group: string) {
   })
 }
 
-export function sendOffset(instance: Instance, group: string, position: Position) {
+export function sendOffset(instance: ProducerInstance, group: string, position: PartitionPosition) {
   const plain = commitOffset(group, position)
   return call({ ...plain, f: "send-offsets", api: "TxnOffsetCommit", request: { ...instance, ...plain.request } })
 }
 
 /** With KIP-890, the response has the epoch of the next transaction. */
-export function endTransaction(instance: Instance, end: "commit" | "abort") {
+export function endTransaction(instance: ProducerInstance, end: "commit" | "abort") {
   return call({
     f: end,
     seen: {},
     api: "EndTxn",
     request: { ...instance, committed: end === "commit" },
     read: withProducer,
-    uncertain: uncertainWithAll,
+    uncertain: uncertainErrorsWithAcksAll,
   })
 }

@@ -1,7 +1,7 @@
-import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
-import type { Group } from "../../../../../wire/recorder/kafka/consumer.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
-import { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import type { ProbedGroup } from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
+import { RecordingTransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
 import { copyRecords } from "./copies.ts"
 import { pollAndCommit } from "./polls.ts"
 import { resendBatches } from "./resends.ts"
@@ -10,7 +10,12 @@ import { runTransactions } from "./transactions.ts"
 import type { KafkaClientWork, KafkaFeatureFlags } from "./work.ts"
 
 /** No transaction writes to the first. The next two are mixed. The last gets the copies of their records. */
-export type WorkloadPartitions = readonly [plain: Partition, mixed: Partition, mixed: Partition, output: Partition]
+export type WorkloadPartitions = readonly [
+  plain: TopicPartitionName,
+  mixed: TopicPartitionName,
+  mixed: TopicPartitionName,
+  output: TopicPartitionName,
+]
 
 export interface KafkaWorkloadContext {
   readonly partitions: WorkloadPartitions
@@ -19,7 +24,7 @@ export interface KafkaWorkloadContext {
   /** In milliseconds. */
   readonly transactionTimeout?: number
   /** Makes a new process of the history. */
-  connect(process: string): Router
+  connect(process: string): KafkaRouter
   /** The id of a group of the test. */
   group(name: string): string
   transactionalId(name: string): string
@@ -28,9 +33,9 @@ export interface KafkaWorkloadContext {
 /** The running clients of the concurrent phase. `done` settles when all have stopped. */
 export interface WorkloadClients {
   readonly done: Promise<unknown>
-  readonly producers: readonly TransactionalProducer[]
+  readonly producers: readonly RecordingTransactionalProducer[]
   /** Each with the partitions for which it commits offsets. */
-  readonly groups: ReadonlyMap<Group, readonly Partition[]>
+  readonly groups: ReadonlyMap<ProbedGroup, readonly TopicPartitionName[]>
 }
 
 /** Starts all clients that the features in use allow. */
@@ -39,17 +44,17 @@ export function startClients(context: KafkaWorkloadContext, seed: number, isOver
   const [plain, first, second, output] = partitions
   const mixed = [first, second]
   const inputs = [plain, first, second]
-  const producers: TransactionalProducer[] = []
-  const groups = new Map<Group, readonly Partition[]>()
+  const producers: RecordingTransactionalProducer[] = []
+  const groups = new Map<ProbedGroup, readonly TopicPartitionName[]>()
   let count = 0
-  const on = (some: readonly Partition[]): KafkaClientWork => ({
+  const on = (some: readonly TopicPartitionName[]): KafkaClientWork => ({
     seed: seed * 10 + count++,
     partitions: some,
     uses,
     isOver,
   })
-  const producer = (router: Router, name: string): TransactionalProducer => {
-    const one = new TransactionalProducer(
+  const producer = (router: KafkaRouter, name: string): RecordingTransactionalProducer => {
+    const one = new RecordingTransactionalProducer(
       router,
       context.transactionalId(name),
       context.hasKip890,
@@ -58,7 +63,7 @@ export function startClients(context: KafkaWorkloadContext, seed: number, isOver
     producers.push(one)
     return one
   }
-  const group = (name: string, some: readonly Partition[]): Group => {
+  const group = (name: string, some: readonly TopicPartitionName[]): ProbedGroup => {
     const one = { id: uses.committedOffsets ? context.group(name) : name, spare: output }
     if (uses.committedOffsets) groups.set(one, some)
     return one

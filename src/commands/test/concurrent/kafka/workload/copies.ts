@@ -1,30 +1,34 @@
 import * as fc from "fast-check"
-import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
-import { Consumer, type Group, latestCommitted } from "../../../../../wire/recorder/kafka/consumer.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
-import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import {
+  fetchLatestCommitted,
+  type ProbedGroup,
+  RecordingConsumer,
+} from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
+import type { RecordingTransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
 import { weighted } from "../../random.ts"
 import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
 const steps = fc.record({ count: batchSize, ending: weighted([4, "commit"], [1, "abort"]) })
 
 interface Copier {
-  readonly router: Router
-  readonly producer: TransactionalProducer
-  readonly group: Group
-  readonly output: Partition
+  readonly router: KafkaRouter
+  readonly producer: RecordingTransactionalProducer
+  readonly group: ProbedGroup
+  readonly output: TopicPartitionName
 }
 
 /** An application that writes one output for each committed input, and commits its offsets in the same transaction. */
 export async function copyRecords({ router, producer, group, output }: Copier, work: KafkaClientWork): Promise<void> {
-  const consumer = new Consumer(router, "read_committed")
+  const consumer = new RecordingConsumer(router, "read_committed")
   await consumer.assign(work.partitions)
   /** Whether the consumer has passed inputs whose outputs may not be committed. */
   let isAhead = false
 
   const rewind = async (): Promise<boolean> => {
     for (const partition of work.partitions) {
-      const response = await latestCommitted(router, group, partition)
+      const response = await fetchLatestCommitted(router, group, partition)
       if (response.type !== "ok") return false
       await consumer.seek(partition, Math.max(0, response.offset))
     }
@@ -32,7 +36,7 @@ export async function copyRecords({ router, producer, group, output }: Copier, w
     return true
   }
 
-  const copy = async (partition: Partition, offsets: readonly number[]): Promise<boolean> => {
+  const copy = async (partition: TopicPartitionName, offsets: readonly number[]): Promise<boolean> => {
     for (const offset of offsets) if (!(await producer.produce(output, 1, { partition, offset }))) return false
     return producer.sendOffset(group.id, { partition, offset: consumer.positionIn(partition) })
   }

@@ -1,10 +1,19 @@
 import { setTimeout as sleep } from "node:timers/promises"
-import type { KafkaRecord } from "../../../../../wire/kafka/records.ts"
-import type { Outcome } from "../../../../../wire/recorder/history.ts"
-import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
-import { fetchFrom, type Isolation, type Position, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
-import { Consumer, type Group, latestCommitted } from "../../../../../wire/recorder/kafka/consumer.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import type { RecordTuple } from "../../../../../wire/kafka/records.ts"
+import type { RecordedOutcome } from "../../../../../wire/recorder/history.ts"
+import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import {
+  type FetchIsolation,
+  fetchFrom,
+  type PartitionPosition,
+  produce,
+} from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import {
+  fetchLatestCommitted,
+  type ProbedGroup,
+  RecordingConsumer,
+} from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
 import { type PhaseDeadline, startTimer } from "../../deadline.ts"
 
 const final = true
@@ -14,8 +23,8 @@ const mostRecords = 200_000
 
 /** Writes one more record. Once a leader has acknowledged it, the leader shows all records before it. */
 export function writeOne(
-  router: Router,
-  partition: Partition,
+  router: KafkaRouter,
+  partition: TopicPartitionName,
   deadline: PhaseDeadline,
 ): Promise<{ readonly offset: number }> {
   const { client } = router
@@ -26,8 +35,8 @@ export function writeOne(
 
 /** Reads a partition to its end, by fetches and by polls. Readers may get the last record `lag` milliseconds late. */
 export async function readPartition(
-  router: Router,
-  partition: Partition,
+  router: KafkaRouter,
+  partition: TopicPartitionName,
   lag: number,
   deadline: PhaseDeadline,
 ): Promise<void> {
@@ -46,7 +55,7 @@ export async function readPartition(
   }
   if (!isWhole) return
 
-  const consumer = new Consumer(router, "read_committed")
+  const consumer = new RecordingConsumer(router, "read_committed")
   await consumer.assign([partition])
   await deadline.retry(what, async () => {
     // The final poll comes only at the end, because an earlier one may bring nothing but aborted records.
@@ -61,12 +70,12 @@ export async function readPartition(
 
 /** A server may answer in pages. The history gets them as one read, so that the checker sees a hole between two pages. */
 async function fetchAll(
-  router: Router,
-  { partition, offset: last }: Position,
-  isolation: Isolation,
+  router: KafkaRouter,
+  { partition, offset: last }: PartitionPosition,
+  isolation: FetchIsolation,
   lag: number,
-): Promise<Outcome<{ readonly records: readonly KafkaRecord[]; readonly next: number }>> {
-  let records: readonly KafkaRecord[] = []
+): Promise<RecordedOutcome<{ readonly records: readonly RecordTuple[]; readonly next: number }>> {
+  let records: readonly RecordTuple[] = []
   let next = 0
   for (let isStuck = startTimer(lag); next <= last; ) {
     const wasStuck = isStuck()
@@ -85,11 +94,11 @@ async function fetchAll(
 }
 
 export async function readOffsets(
-  router: Router,
-  group: Group,
-  partitions: readonly Partition[],
+  router: KafkaRouter,
+  group: ProbedGroup,
+  partitions: readonly TopicPartitionName[],
   deadline: PhaseDeadline,
 ): Promise<void> {
   for (const partition of partitions)
-    await deadline.retry(`the offsets of ${group.id}`, () => latestCommitted(router, group, partition, { final }))
+    await deadline.retry(`the offsets of ${group.id}`, () => fetchLatestCommitted(router, group, partition, { final }))
 }

@@ -1,8 +1,8 @@
 import * as fc from "fast-check"
-import { commitOffset, committed } from "../../../../../wire/recorder/kafka/calls/groups.ts"
-import type { Isolation } from "../../../../../wire/recorder/kafka/calls/logs.ts"
-import { Consumer } from "../../../../../wire/recorder/kafka/consumer.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import { commitOffset, fetchCommitted } from "../../../../../wire/recorder/kafka/calls/groups.ts"
+import type { FetchIsolation } from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import { RecordingConsumer } from "../../../../../wire/recorder/kafka/consumer.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
 import { type KafkaClientWork, repeat } from "./work.ts"
 
@@ -15,13 +15,13 @@ const steps = fc.record({
 
 /** A consumer that polls, moves about, and commits its positions for a group. */
 export async function pollAndCommit(
-  router: Router,
+  router: KafkaRouter,
   group: string,
-  isolation: Isolation,
+  isolation: FetchIsolation,
   work: KafkaClientWork,
 ): Promise<void> {
   const { client } = router
-  const consumer = new Consumer(router, isolation)
+  const consumer = new RecordingConsumer(router, isolation)
   await consumer.assign(work.partitions)
 
   await repeat(work, steps, async ({ f, count, end, ...generated }) => {
@@ -45,7 +45,7 @@ export async function pollAndCommit(
         return (await router.atCoordinator("group", group, (server) => client.record(server, commit))).type === "ok"
       }
       case "committed": {
-        const ask = committed(group, partition)
+        const ask = fetchCommitted(group, partition)
         return (await router.atCoordinator("group", group, (server) => client.record(server, ask))).type === "ok"
       }
     }

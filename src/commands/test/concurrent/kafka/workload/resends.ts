@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
 import type { CallOptions } from "../../../../../wire/kafka/connection.ts"
-import type { Sequence } from "../../../../../wire/kafka/records.ts"
-import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import type { ProducerSequence } from "../../../../../wire/kafka/records.ts"
+import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
 import { produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
 import { initProducer } from "../../../../../wire/recorder/kafka/calls/transactions.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
 import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
@@ -23,20 +23,20 @@ const steps = fc.record({
 })
 
 interface Batch {
-  readonly partition: Partition
+  readonly partition: TopicPartitionName
   readonly values: readonly string[]
-  readonly producer: Sequence
+  readonly producer: ProducerSequence
 }
 
 /** An idempotent producer. It raises its epoch by itself, as Kafka's own producer does. */
 class IdempotentProducer {
-  readonly #router: Router
+  readonly #router: KafkaRouter
   readonly #id: bigint
-  readonly #sequences = new Map<Partition, number>()
+  readonly #sequences = new Map<TopicPartitionName, number>()
   readonly #acknowledged: Batch[] = []
   #epoch = 0
 
-  constructor(router: Router, id: bigint) {
+  constructor(router: KafkaRouter, id: bigint) {
     this.#router = router
     this.#id = id
   }
@@ -47,7 +47,7 @@ class IdempotentProducer {
   }
 
   /** Sends a new batch until it is acknowledged. To give up would leave a gap in the sequence, so that takes a new epoch. */
-  async write(partition: Partition, count: number, firstTry: CallOptions): Promise<boolean> {
+  async write(partition: TopicPartitionName, count: number, firstTry: CallOptions): Promise<boolean> {
     const sequence = this.#sequences.get(partition) ?? 0
     const values = this.#router.client.newValues(count)
     const batch = { partition, values, producer: { id: this.#id, epoch: this.#epoch, sequence } }
@@ -74,7 +74,7 @@ class IdempotentProducer {
 }
 
 /** A client that sends batches again: after an error, after it has cut the connection, and long after their responses. */
-export function resendBatches(router: Router, work: KafkaClientWork): Promise<void> {
+export function resendBatches(router: KafkaRouter, work: KafkaClientWork): Promise<void> {
   let producer: IdempotentProducer | undefined
   return repeat(work, steps, async ({ f, drawn: generated, count }) => {
     if (producer === undefined) {

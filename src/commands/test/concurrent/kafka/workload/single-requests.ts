@@ -1,9 +1,13 @@
 import * as fc from "fast-check"
 import type { Api } from "../../../../../wire/kafka/messages.ts"
-import { type Call, type Partition, split } from "../../../../../wire/recorder/kafka/calls/call.ts"
-import { fetchFrom, offsets, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
+import {
+  type KafkaCall,
+  splitPartitionName,
+  type TopicPartitionName,
+} from "../../../../../wire/recorder/kafka/calls/call.ts"
+import { fetchFrom, listOffsets, produce } from "../../../../../wire/recorder/kafka/calls/logs.ts"
 import { metadata } from "../../../../../wire/recorder/kafka/calls/topics.ts"
-import type { Router } from "../../../../../wire/recorder/kafka/router.ts"
+import type { KafkaRouter } from "../../../../../wire/recorder/kafka/router.ts"
 import { pick, weighted } from "../../random.ts"
 import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
@@ -18,13 +22,13 @@ const steps = fc.record({
 })
 
 /** A client that writes and reads without idempotence. */
-export function sendSingleRequests(router: Router, work: KafkaClientWork): Promise<void> {
+export function sendSingleRequests(router: KafkaRouter, work: KafkaClientWork): Promise<void> {
   const { client } = router
-  const positions = new Map<Partition, number>()
+  const positions = new Map<TopicPartitionName, number>()
 
   return repeat(work, steps, async ({ f, count, acks, isolation, isStray, ...generated }) => {
     const partition = pick(work.partitions, generated.partition)
-    const send = <A extends Api, Observed>(call: Call<A, Observed>) =>
+    const send = <A extends Api, Observed>(call: KafkaCall<A, Observed>) =>
       router.atLeader(partition, (leader) => client.record(isStray ? router.anyBroker() : leader, call))
     if ((f === "offsets" || f === "metadata") && !work.uses[f]) return true
     switch (f) {
@@ -37,9 +41,9 @@ export function sendSingleRequests(router: Router, work: KafkaClientWork): Promi
         return response.type === "ok"
       }
       case "offsets":
-        return (await send(offsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
+        return (await send(listOffsets(partition, isStray ? "earliest" : "latest"))).type === "ok"
       case "metadata":
-        router.learn(await client.record(router.anyBroker(), metadata([split(partition)[0]])))
+        router.learn(await client.record(router.anyBroker(), metadata([splitPartitionName(partition)[0]])))
         return true
     }
   })

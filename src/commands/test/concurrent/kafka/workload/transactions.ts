@@ -1,5 +1,5 @@
 import * as fc from "fast-check"
-import type { TransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
+import type { RecordingTransactionalProducer } from "../../../../../wire/recorder/kafka/transactional-producer.ts"
 import { pick, weighted } from "../../random.ts"
 import { batchSize, type KafkaClientWork, repeat } from "./work.ts"
 
@@ -8,7 +8,7 @@ const steps = fc.record({
   ending: weighted([5, "commit"], [3, "abort"], [1, "lose the answer"], [1, "abandon"], [2, "get fenced"]),
 })
 
-type Pair = readonly [TransactionalProducer, TransactionalProducer]
+type Pair = readonly [RecordingTransactionalProducer, RecordingTransactionalProducer]
 
 /** Two producers with one transactional id. They take turns, and each one fences the other. */
 export async function runTransactions([first, second]: Pair, work: KafkaClientWork): Promise<void> {

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises"
 import * as fc from "fast-check"
-import type { Partition } from "../../../../../wire/recorder/kafka/calls/call.ts"
+import type { TopicPartitionName } from "../../../../../wire/recorder/kafka/calls/call.ts"
 import { generateForever } from "../../random.ts"
 
 /** Milliseconds to wait after a failed step. The wait doubles, so that an outage does not fill the history with errors. */
@@ -18,7 +18,7 @@ export interface KafkaFeatureFlags {
 /** What one client works on. */
 export interface KafkaClientWork {
   readonly seed: number
-  readonly partitions: readonly Partition[]
+  readonly partitions: readonly TopicPartitionName[]
   readonly uses: KafkaFeatureFlags
   /** The work ends soon after this says so. */
   readonly isOver: () => boolean
